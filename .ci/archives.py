@@ -16,8 +16,8 @@ from pathlib import Path
 from secretariat.__main__ import main as secretariat
 from secretariat.application import Application
 from secretariat.db.store import Store
-from secretariat.meetings.minutes.commands import AddAnnex
-from secretariat.meetings.rules import MinutesState
+from secretariat.features.meetings.minutes.commands import AddAnnex
+from secretariat.features.meetings.rules import MinutesState
 
 ROOT = Path(__file__).resolve().parents[1]
 STANDARDS = {"ua1": "PDF/UA-1", "3a": "PDF/A-3a"}

@@ -21,9 +21,9 @@ TESTS = (
     "tests/core",
     "tests/formats",
     "tests/pdf",
-    "tests/rules/test_identifiers.py",
-    "tests/services/test_undo.py",
-    "tests/services/test_files.py",
+    "tests/core/test_identifiers.py",
+    "tests/application/test_undo.py",
+    "tests/application/test_files.py",
     "tests/whole/test_selftest.py",
     "tests/ui/test_start.py",
 )

@@ -81,7 +81,7 @@ def _open_window(target: str | None) -> int:
         sys.stderr.write(_(N_("There is no screen here: use the commands (secretariat --help).")) + "\n")
         return 1
     from secretariat.core.workstation_settings import load_settings
-    from secretariat.ui.app import run_window
+    from secretariat.ui.shell.app import run_window
 
     return run_window(
         load_settings(),
@@ -99,7 +99,7 @@ def _quit_running_instance() -> int:
     from secretariat.core.i18n import N_, _
 
     try:
-        from secretariat.ui.single_instance import ask_to_quit
+        from secretariat.ui.shell.single_instance import ask_to_quit
     except ImportError:  # no Qt, hence no window
         return 0
     if ask_to_quit():

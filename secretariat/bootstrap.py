@@ -12,11 +12,11 @@ from secretariat.core.clock import Clock
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.store import Store
-from secretariat.meetings.minute_book.queries.workstation_fingerprint_log import record_latest_fingerprint
-from secretariat.members.mutations.membership_states import apply_scheduled_states
+from secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log import record_latest_fingerprint
+from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 
 if TYPE_CHECKING:
-    from secretariat.mailing.accounts import MailAccount
+    from secretariat.features.mail.accounts import MailAccount
 
 
 def get_actor_name(settings: Settings) -> str:
@@ -61,7 +61,7 @@ def _build_application(store: Store, settings: Settings) -> Application:
     """Build the application with this workstation's user name and mail accounts."""
 
     def load_accounts() -> Sequence[MailAccount]:
-        from secretariat.mailing.accounts import load_mail_accounts
+        from secretariat.features.mail.accounts import load_mail_accounts
 
         return load_mail_accounts(settings)
 

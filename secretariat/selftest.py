@@ -269,8 +269,8 @@ def _check_window(state: dict[str, Any]) -> str:
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
     from secretariat.bootstrap import new_association, open_association
     from secretariat.core.workstation_settings import load_settings
-    from secretariat.ui.app import make_application, make_window
-    from secretariat.ui.page_registry import TABS
+    from secretariat.ui.shell.app import make_application, make_window
+    from secretariat.ui.shell.page_registry import TABS
 
     qt = make_application()
     window = make_window(load_settings(), open_association=open_association, new_association=new_association)

@@ -14,11 +14,19 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
+from secretariat.__main__ import main
+from secretariat.application import Application
 from secretariat.core import sandbox, tempfiles
 from secretariat.core.catalogues import compile_beside, compiled_name
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import set_language
 from secretariat.core.resources import resource_path
+from secretariat.db.store import Store
 from tests.helpers import postgresql
+from tests.helpers.cli.runner import CliResult, Run
 from tests.helpers.ram_disk import find_ram_disk
+from tests.helpers.reusable_database import NAME, get_reusable_database
+from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once, cache_migrated_schema
 from tests.helpers.sql_cache import share_compiled_statements
 
@@ -61,7 +69,7 @@ def _is_slow(item: pytest.Item) -> bool:
     markers = {marker.name for marker in item.iter_markers()}
     if markers & {"slow", "postgresql", "browser"}:
         return True
-    return item.path.is_relative_to(Path(__file__).parent / "ui") and "smoke" not in markers
+    return item.path.parent.name == "ui" and "smoke" not in markers
 
 
 def pytest_sessionstart() -> None:
@@ -111,7 +119,6 @@ def _shared_sandbox() -> Iterator[None]:
 @pytest.fixture(scope="session")
 def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the demo association's file, built once per run."""
-    from secretariat.__main__ import main
 
     def build(file: Path) -> None:
         assert main(["demo", str(file), "--no-window"]) == 0
@@ -124,8 +131,6 @@ def server() -> Iterator[str]:
     """Start PostgreSQL with a migrated template database; yield its URL with a ``{name}`` placeholder."""
     import psycopg
 
-    from secretariat.db.store import Store
-
     bin_folder = postgresql.find_bin_folder()
     if bin_folder is None:
         pytest.skip("PostgreSQL is not installed here: its server is Debian's package postgresql")
@@ -134,3 +139,77 @@ def server() -> Iterator[str]:
             connection.execute("CREATE DATABASE empty")
         Store.create(pattern.format(name="empty")).close()
         yield pattern
+
+
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Run tests marked ``both_databases`` on SQLite and PostgreSQL, unless they parametrize ``target`` themselves."""
+    test = metafunc.definition
+    chooses_target = any("target" in marker.args[0] for marker in test.iter_markers("parametrize"))
+    if "target" in metafunc.fixturenames and test.get_closest_marker("both_databases") and not chooses_target:
+        databases = ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)]
+        metafunc.parametrize("target", databases, indirect=True)
+
+
+@pytest.fixture(scope="session")
+def empty_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a migrated file for tests to copy."""
+    file = tmp_path_factory.mktemp("template") / "empty.secretariat"
+    Store.create(file).close()
+    return file
+
+
+@pytest.fixture
+def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
+    """Yield the file path or server URL of a fresh, migrated, empty database."""
+    if getattr(request, "param", "sqlite") == "sqlite":
+        file = tmp_path / "test.secretariat"
+        shutil.copy(request.getfixturevalue("empty_file"), file)
+        yield str(file)
+        return
+    pattern: str = request.getfixturevalue("server")
+    database = get_reusable_database(pattern.partition("host=")[2])
+    yield pattern.format(name=NAME)
+    database.clear()
+
+
+@pytest.fixture
+def clock() -> FixedClock:
+    """Return a clock fixed on Tuesday 1 June 2027, noon in Paris."""
+    return FixedClock(NOON)
+
+
+@pytest.fixture
+def app(target: str, clock: FixedClock) -> Iterator[Application]:
+    """Yield an application open on an empty database."""
+    application = Application(Store.open(target, clock=clock, actor="Camille Morel", workstation="seat-1"))
+    yield application
+    application.close_without_backup()  # skips the backup on close, which has its own tests
+
+
+@pytest.fixture
+def _command_line_environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
+    monkeypatch.delenv("SECRETARIAT_DB", raising=False)
+    monkeypatch.setenv("QT_QPA_PLATFORM", "offscreen")
+
+
+@pytest.fixture
+def run(capsys: pytest.CaptureFixture[str], _command_line_environment: None) -> Run:
+    """Run ``secretariat …`` and return its exit code and what it printed."""
+
+    def runner(*arguments: object) -> CliResult:
+        capsys.readouterr()
+        code = main([str(argument) for argument in arguments])
+        set_language("fr")
+        printed = capsys.readouterr()
+        return CliResult(code, printed.out, printed.err)
+
+    return runner
+
+
+@pytest.fixture
+def demo(demonstration: Path, tmp_path: Path) -> Path:
+    """Return a copy of the demo file for one test."""
+    copy = tmp_path / "demo.secretariat"
+    shutil.copy(demonstration, copy)
+    return copy

@@ -11,8 +11,8 @@ from typing import Any
 
 from secretariat.bootstrap import open_association
 from secretariat.core.workstation_settings import Settings
-from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
-from secretariat.members.membership_card_content import build_card_issuer, build_membership_card
+from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
 
 
 def export_convocations(file: str, target: str) -> list[str]:

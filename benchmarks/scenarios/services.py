@@ -9,12 +9,12 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
-from secretariat.association.commands import CreateAssociation
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import list_backups
-from secretariat.dues.commands import CallDues
-from secretariat.members.commands import SaveCollege
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import CallDues
+from secretariat.features.members.commands import SaveCollege
 
 
 def _time_call(function: Callable[..., object], *arguments: object) -> float:

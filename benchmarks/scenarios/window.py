@@ -15,9 +15,9 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
-from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.page_registry import PAGES_WITHOUT_TAB, TABS
+from secretariat.core.routes import DuesRoute, LiveMeetingRoute
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS
 
 _QUERIES = ("atel", "martin", "niort", "data", "xyz")
 _SECONDS_BETWEEN_KEYS = 0.15

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypeVar
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
@@ -19,213 +19,194 @@ from secretariat.db.change_journal import HistoryRow, load_journal_history
 from secretariat.db.idempotency import make_idempotent
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
+from secretariat.features.association.queries import load_enabled_features
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES
 
 if TYPE_CHECKING:
-    from secretariat.accounting.service import AccountingService
-    from secretariat.application.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
-    from secretariat.application.convocation_printing import PrintedConvocations
-    from secretariat.application.mail_sender import MailSender
-    from secretariat.association.service import AssociationService
-    from secretariat.bank.service import BankService
-    from secretariat.charters.service import ChartersService
-    from secretariat.charters.service.letters_and_exports import CharterDocumentsService
-    from secretariat.committees.service import CommitteesService
-    from secretariat.dues.service import DuesService
-    from secretariat.dues.service.letters import DuesLettersService
-    from secretariat.events.service import EventsService
-    from secretariat.events.service.attendance_badges_and_certificates import AttendanceService
-    from secretariat.events.service.event_mailings import EventLettersService
-    from secretariat.events.service.ticket_edits_and_payments import TicketsService
-    from secretariat.grants.service import GrantsService
-    from secretariat.mailing.accounts import MailAccount
-    from secretariat.mailing.rows import DeliveryResult
-    from secretariat.mailing.service import OutboxService
-    from secretariat.meetings.decisions.service import DecisionsService
-    from secretariat.meetings.live_meeting.service import LiveMeetingService
-    from secretariat.meetings.live_meeting.service.proxies import ProxiesService
-    from secretariat.meetings.live_meeting.service.volunteer_hours_from_attendance import PresenceHoursService
-    from secretariat.meetings.minute_book.service import MinuteBookService
-    from secretariat.meetings.minutes.service import MinutesService
-    from secretariat.meetings.planning.service import MeetingPlanningService
-    from secretariat.meetings.service import MeetingsService
-    from secretariat.meetings.statutes.service import StatutesService
-    from secretariat.meetings.voting.service import VotingService
-    from secretariat.members.importing.service import MemberImportService
-    from secretariat.members.service import MembersService
-    from secretariat.members.service.membership_cards import CardsService, PrintedCards
-    from secretariat.merge.service import MergeService
-    from secretariat.newsletter.service import NewsletterService
-    from secretariat.notes.service import NotesService
-    from secretariat.objectives.service import ObjectivesService
-    from secretariat.overview.service import MemberOverviewService
-    from secretariat.overview.service.member_letters import MemberLettersService
-    from secretariat.press.service import PressService
-    from secretariat.press.service.release_documents import PressDocumentsService
-    from secretariat.privacy.service import PrivacyService
-    from secretariat.projects.service import ProjectsService
-    from secretariat.recurrence.service import RecurrenceService
-    from secretariat.related_members.service import RelatedMembersService
-    from secretariat.reports.service import ReportsService
-    from secretariat.reports.service.member_year_summary import MemberYearsService
-    from secretariat.search.service import SearchService
+    from secretariat.features.accounting.service import AccountingService
+    from secretariat.features.association.service import AssociationService
+    from secretariat.features.bank.service import BankService
+    from secretariat.features.charters.service import ChartersService
+    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
+    from secretariat.features.committees.service import CommitteesService
+    from secretariat.features.dues.service import DuesService
+    from secretariat.features.dues.service.letters import DuesLettersService
+    from secretariat.features.events.service import EventsService
+    from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
+    from secretariat.features.events.service.event_mailings import EventLettersService
+    from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
+    from secretariat.features.grants.service import GrantsService
+    from secretariat.features.mail.accounts import MailAccount
+    from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
+    from secretariat.features.mail.rows import DeliveryResult
+    from secretariat.features.mail.sender import MailSender
+    from secretariat.features.mail.service import OutboxService
+    from secretariat.features.meetings.convocation_printing import PrintedConvocations
+    from secretariat.features.meetings.decisions.service import DecisionsService
+    from secretariat.features.meetings.live_meeting.service import LiveMeetingService
+    from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
+    from secretariat.features.meetings.live_meeting.service.volunteer_hours_from_attendance import PresenceHoursService
+    from secretariat.features.meetings.minute_book.service import MinuteBookService
+    from secretariat.features.meetings.minutes.service import MinutesService
+    from secretariat.features.meetings.planning.service import MeetingPlanningService
+    from secretariat.features.meetings.service import MeetingsService
+    from secretariat.features.meetings.statutes.service import StatutesService
+    from secretariat.features.meetings.voting.service import VotingService
+    from secretariat.features.member_directory.service import MemberOverviewService
+    from secretariat.features.member_directory.service.member_letters import MemberLettersService
+    from secretariat.features.members.importing.service import MemberImportService
+    from secretariat.features.members.service import MembersService
+    from secretariat.features.members.service.membership_cards import CardsService, PrintedCards
+    from secretariat.features.merge.service import MergeService
+    from secretariat.features.newsletter.service import NewsletterService
+    from secretariat.features.objectives.service import ObjectivesService
+    from secretariat.features.press.service import PressService
+    from secretariat.features.press.service.release_documents import PressDocumentsService
+    from secretariat.features.privacy.service import PrivacyService
+    from secretariat.features.projects.service import ProjectsService
+    from secretariat.features.recurrence.service import RecurrenceService
+    from secretariat.features.related_members.service import RelatedMembersService
+    from secretariat.features.reports.service import ReportsService
+    from secretariat.features.reports.service.member_year_summary import MemberYearsService
+    from secretariat.features.search.service import SearchService
+    from secretariat.features.tasks.service import NotesService
+
+S = TypeVar("S")
 
 
 class Application:
     """Give access to the services of an open association. Each service call is one action."""
 
     association: AssociationService = lazy_service(
-        "association.service:AssociationService",
-        has_amounts="dues.queries.scales:has_amounts",
-        followed="meetings.statutes.service:sync_resolution_rules",
+        "features.association.service:AssociationService",
+        has_amounts="features.dues.queries.scales:has_amounts",
+        followed="features.meetings.statutes.service:sync_resolution_rules",
     )
     members: MembersService = lazy_service(
-        "members.service:MembersService",
-        cancel_dues="dues.service.due_adjustment_and_collection:write_off_dues",
-        add_tasks="notes.task_mutations:add_tasks",
+        "features.members.service:MembersService",
+        cancel_dues="features.dues.service.due_adjustment_and_collection:write_off_dues",
+        add_tasks="features.tasks.task_mutations:add_tasks",
     )
     imports: MemberImportService = lazy_service(
-        "members.importing.service:MemberImportService",
-        dues="application.lazy_dues_import_loader:load_listed_dues",
-        are_of_tickets="events.rules.participant_import.column_detection:are_ticket_sale_headers",
+        "features.members.importing.service:MemberImportService",
+        dues="features.dues.lazy_dues_import_loader:load_listed_dues",
+        are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
-    notes: NotesService = lazy_service("notes.service:NotesService")
-    cards: CardsService = lazy_service("members.service.membership_cards:CardsService")
+    notes: NotesService = lazy_service("features.tasks.service:NotesService")
+    cards: CardsService = lazy_service("features.members.service.membership_cards:CardsService")
     dues: DuesService = lazy_service(
-        "dues.service:DuesService",
-        matches="application.bank_match_payment_sync:build_bank_matches_subquery",
-        at_bank="bank.queries.reconciliation_lines:load_probable_payment_dates",
+        "features.dues.service:DuesService",
+        matches="features.bank.match_payment_sync:build_bank_matches_subquery",
+        at_bank="features.bank.queries.reconciliation_lines:load_probable_payment_dates",
     )
     dues_letters: DuesLettersService = lazy_service(
-        "dues.service.letters:DuesLettersService",
-        next_vote="meetings.queries.applicable_statutes:find_next_vote_requiring_dues",
-        with_call="reports.service.member_year_summary:build_dues_call_enclosures",
-        at_bank="bank.queries.reconciliation_lines:load_probable_payment_dates",
+        "features.dues.service.letters:DuesLettersService",
+        next_vote="features.meetings.queries.applicable_statutes:find_next_vote_requiring_dues",
+        with_call="features.reports.service.member_year_summary:build_dues_call_enclosures",
+        at_bank="features.bank.queries.reconciliation_lines:load_probable_payment_dates",
     )
     bank: BankService = lazy_service(
-        "bank.service:BankService",
-        call="dues.service.campaigns:insert_planned_dues",
-        record="dues.service.payments:insert_payments",
-        end="dues.service.payments:reverse_payment",
-        give_back="dues.service.refunds:create_credit_refund",
-        withdraw="dues.service.refunds:delete_credit_refund",
-        tickets="events.queries.unreconciled_ticket_payments:load_expected_ticket_payments",
+        "features.bank.service:BankService",
+        call="features.dues.service.campaigns:insert_planned_dues",
+        record="features.dues.service.payments:insert_payments",
+        end="features.dues.service.payments:reverse_payment",
+        give_back="features.dues.service.refunds:create_credit_refund",
+        withdraw="features.dues.service.refunds:delete_credit_refund",
+        tickets="features.events.queries.unreconciled_ticket_payments:load_expected_ticket_payments",
     )
     accounting: AccountingService = lazy_service(
-        "accounting.service:AccountingService",
-        volunteered="committees.queries.volunteer_hours:load_hours_by_rate",
-        load_unbanked_tickets="events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
-        places="events.queries.registration_balances:load_period_ticket_payments",
+        "features.accounting.service:AccountingService",
+        volunteered="features.committees.queries.volunteer_hours:load_hours_by_rate",
+        load_unbanked_tickets="features.events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
+        places="features.events.queries.registration_balances:load_period_ticket_payments",
     )
-    events: EventsService = lazy_service("events.service:EventsService")
-    attendance: AttendanceService = lazy_service("events.service.attendance_badges_and_certificates:AttendanceService")
-    tickets: TicketsService = lazy_service("events.service.ticket_edits_and_payments:TicketsService")
-    event_letters: EventLettersService = lazy_service("events.service.event_mailings:EventLettersService")
-    committees: CommitteesService = lazy_service("committees.service:CommitteesService")
+    events: EventsService = lazy_service("features.events.service:EventsService")
+    attendance: AttendanceService = lazy_service(
+        "features.events.service.attendance_badges_and_certificates:AttendanceService"
+    )
+    tickets: TicketsService = lazy_service("features.events.service.ticket_edits_and_payments:TicketsService")
+    event_letters: EventLettersService = lazy_service("features.events.service.event_mailings:EventLettersService")
+    committees: CommitteesService = lazy_service("features.committees.service:CommitteesService")
     meetings: MeetingsService = lazy_service(
-        "meetings.service:MeetingsService",
-        proxies="meetings.proxies.queries:load_proxy_holders",
-        begin_agenda="meetings.planning.service:create_default_agenda",
-        mark="meetings.minute_book.queries:load_latest_citation",
-        load_attendees="meetings.live_meeting.queries:find_meeting_attendees",
-        elections="meetings.voting.queries.elections:load_announced_elections",
-        drop_votes="meetings.voting.service.resolution_setup:delete_votes",
+        "features.meetings.service:MeetingsService",
+        proxies="features.meetings.proxies.queries:load_proxy_holders",
+        begin_agenda="features.meetings.planning.service:create_default_agenda",
+        mark="features.meetings.minute_book.queries:load_latest_citation",
+        load_attendees="features.meetings.live_meeting.queries:find_meeting_attendees",
+        elections="features.meetings.voting.queries.elections:load_announced_elections",
+        drop_votes="features.meetings.voting.service.resolution_setup:delete_votes",
     )
-    related_members: RelatedMembersService = lazy_service("related_members.service:RelatedMembersService")
+    related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
     presence_hours: PresenceHoursService = lazy_service(
-        "meetings.live_meeting.service.volunteer_hours_from_attendance:PresenceHoursService"
+        "features.meetings.live_meeting.service.volunteer_hours_from_attendance:PresenceHoursService"
     )
-    planning: MeetingPlanningService = lazy_service("meetings.planning.service:MeetingPlanningService")
+    planning: MeetingPlanningService = lazy_service("features.meetings.planning.service:MeetingPlanningService")
     proxies: ProxiesService = lazy_service(
-        "meetings.live_meeting.service.proxies:ProxiesService",
-        votes="meetings.voting.service.vote_times_undo_guard:load_voting_progress",
+        "features.meetings.live_meeting.service.proxies:ProxiesService",
+        votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
     )
-    voting: VotingService = lazy_service("meetings.voting.service:VotingService")
+    voting: VotingService = lazy_service("features.meetings.voting.service:VotingService")
     live_meeting: LiveMeetingService = lazy_service(
-        "meetings.live_meeting.service:LiveMeetingService",
-        votes="meetings.voting.service.vote_times_undo_guard:load_voting_progress",
-        end_votes="meetings.planning.service.agenda_suggestions:apply_vote_results",
+        "features.meetings.live_meeting.service:LiveMeetingService",
+        votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
+        end_votes="features.meetings.planning.service.agenda_suggestions:apply_vote_results",
     )
-    minute_book: MinuteBookService = lazy_service("meetings.minute_book.service:MinuteBookService")
-    statutes: StatutesService = lazy_service("meetings.statutes.service:StatutesService")
-    decisions: DecisionsService = lazy_service("meetings.decisions.service:DecisionsService")
-    minutes: MinutesService = lazy_service("meetings.minutes.service:MinutesService")
+    minute_book: MinuteBookService = lazy_service("features.meetings.minute_book.service:MinuteBookService")
+    statutes: StatutesService = lazy_service("features.meetings.statutes.service:StatutesService")
+    decisions: DecisionsService = lazy_service("features.meetings.decisions.service:DecisionsService")
+    minutes: MinutesService = lazy_service("features.meetings.minutes.service:MinutesService")
     outbox: OutboxService = lazy_service(
-        "mailing.service:OutboxService",
-        on_queued="application.mail_merge_and_queueing:on_mailing_queued",
-        stale_check="application.stale_mail:find_stale_reason",
-        on_sent="application.mail_merge_and_queueing:on_mailing_sent",
+        "features.mail.service:OutboxService",
+        on_queued="features.mail.mail_merge_and_queueing:on_mailing_queued",
+        stale_check="features.mail.stale_mail:find_stale_reason",
+        on_sent="features.mail.mail_merge_and_queueing:on_mailing_sent",
     )
-    newsletter: NewsletterService = lazy_service("newsletter.service:NewsletterService")
-    member_years: MemberYearsService = lazy_service("reports.service.member_year_summary:MemberYearsService")
-    objectives: ObjectivesService = lazy_service("objectives.service:ObjectivesService")
-    projects: ProjectsService = lazy_service("projects.service:ProjectsService")
-    charters: ChartersService = lazy_service("charters.service:ChartersService")
+    newsletter: NewsletterService = lazy_service("features.newsletter.service:NewsletterService")
+    member_years: MemberYearsService = lazy_service("features.reports.service.member_year_summary:MemberYearsService")
+    objectives: ObjectivesService = lazy_service("features.objectives.service:ObjectivesService")
+    projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
+    charters: ChartersService = lazy_service("features.charters.service:ChartersService")
     charter_documents: CharterDocumentsService = lazy_service(
-        "charters.service.letters_and_exports:CharterDocumentsService"
+        "features.charters.service.letters_and_exports:CharterDocumentsService"
     )
-    press: PressService = lazy_service("press.service:PressService")
+    press: PressService = lazy_service("features.press.service:PressService")
     press_documents: PressDocumentsService = lazy_service(
-        "press.service.release_documents:PressDocumentsService",
-        figures="application.press_release_figures:load_press_release_figures",
+        "features.press.service.release_documents:PressDocumentsService",
+        figures="features.press.release_figures:load_press_release_figures",
     )
     grants: GrantsService = lazy_service(
-        "grants.service:GrantsService",
-        figures="application.report_figures_for_grants:load_grant_year_figures",
-        load_frozen_report="reports.service.api:render_frozen_report",
+        "features.grants.service:GrantsService",
+        figures="features.grants.report_figures:load_grant_year_figures",
+        load_frozen_report="features.reports.service.api:render_frozen_report",
     )
-    recurrence: RecurrenceService = lazy_service("recurrence.service:RecurrenceService")
-    privacy: PrivacyService = lazy_service("privacy.service:PrivacyService")
-    reports: ReportsService = lazy_service("reports.service:ReportsService")
-    overview: MemberOverviewService = lazy_service("overview.service:MemberOverviewService")
+    recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
+    privacy: PrivacyService = lazy_service("features.privacy.service:PrivacyService")
+    reports: ReportsService = lazy_service("features.reports.service:ReportsService")
+    overview: MemberOverviewService = lazy_service("features.member_directory.service:MemberOverviewService")
     merge: MergeService = lazy_service(
-        "merge.service:MergeService",
-        join_dues="dues.service.merge_duplicate_dues:merge_dues",
-        add_item="meetings.service.agenda_and_documents:insert_agenda_item",
-        promote_waiting="events.service.registration_and_check_in:promote_waiting",
+        "features.merge.service:MergeService",
+        join_dues="features.dues.service.merge_duplicate_dues:merge_dues",
+        add_item="features.meetings.service.agenda_and_documents:insert_agenda_item",
+        promote_waiting="features.events.service.registration_and_check_in:promote_waiting",
     )
-    search: SearchService = lazy_service("search.service:SearchService")
-    member_letters: MemberLettersService = lazy_service("overview.service.member_letters:MemberLettersService")
+    search: SearchService = lazy_service("features.search.service:SearchService")
+    member_letters: MemberLettersService = lazy_service(
+        "features.member_directory.service.member_letters:MemberLettersService"
+    )
 
     # Mailing functions, imported lazily and bound as methods: each takes the application as first argument.
-    queue_mailing = lazy_import("application.mail_merge_and_queueing:queue_mailing")
-    send_test_email = lazy_import("application.mail_merge_and_queueing:send_test_email")
-    write_drafts = lazy_import("application.mail_merge_and_queueing:write_drafts")
-    withdraw_mailing = lazy_import("application.mail_merge_and_queueing:withdraw_mailing")
-    print_resent_letters = lazy_import("application.letter_reprinting:print_resent_letters")
-    print_letters = lazy_import("application.letter_reprinting:print_letters")
+    queue_mailing = lazy_import("features.mail.mail_merge_and_queueing:queue_mailing")
+    send_test_email = lazy_import("features.mail.mail_merge_and_queueing:send_test_email")
+    write_drafts = lazy_import("features.mail.mail_merge_and_queueing:write_drafts")
+    withdraw_mailing = lazy_import("features.mail.mail_merge_and_queueing:withdraw_mailing")
+    print_resent_letters = lazy_import("features.mail.letter_reprinting:print_resent_letters")
+    print_letters = lazy_import("features.mail.letter_reprinting:print_letters")
 
     def __init__(self, store: Store) -> None:
         self.store = store
-        store.notice_hooks = (
-            lazy_import("events.commit_hooks:build_events_notices"),
-            lazy_import("meetings.proxies.change_notices:build_meetings_notices"),
-            lazy_import("meetings.voting.commit_hooks:build_vote_notices"),
-            lazy_import("meetings.statutes.majority_sync:build_rules_notices"),
-            lazy_import("projects.committee_vote_sync:build_opinion_notices"),
-            lazy_import("committees.departure_notices:build_mandate_notices"),
-            lazy_import("dues.commit_hooks:build_dues_notices"),
-            lazy_import("application.bank_match_payment_sync:build_bank_line_notices"),
-            lazy_import("grants.bank_payment_sync:build_grant_notices"),
-            lazy_import("members.commit_hooks:build_members_notices"),
-            lazy_import("notes.commit_hooks:build_notes_notices"),
-            lazy_import("mailing.address_change_sync:build_mailing_notices"),
-        )
-        store.before_commit_hooks = (
-            lazy_import("application.bank_match_payment_sync:sync_matches_with_payments"),
-            lazy_import("application.bank_match_payment_sync:reopen_unlocked_bank_lines"),
-            lazy_import("grants.bank_payment_sync:link_new_grant_payments"),
-            lazy_import("meetings.minute_book.approval_sync:sync_minutes_approvals"),
-            lazy_import("projects.committee_vote_sync:update_project_recusals"),
-            lazy_import("reports.approval_sync:sync_report_approvals"),
-            lazy_import("notes.commit_hooks:flag_tasks_on_death"),
-        )
-        store.commit_validators = (
-            lazy_import("accounting.period_lock_check:check_period_unlocked"),
-            lazy_import("events.commit_hooks:check_ticket_payments_unlocked"),
-            lazy_import("dues.commit_hooks:check_no_duplicate_due"),
-            lazy_import("merge.merged_record_write_check:check_no_write_to_absorbed"),
-            lazy_import("meetings.voting.commit_hooks.vote_reopening_undo_guard:check_undo_does_not_reopen_vote"),
-        )
+        store.notice_hooks = tuple(NOTICES.all())
+        store.before_commit_hooks = tuple(BEFORE_COMMIT.all())
+        store.commit_validators = tuple(COMMIT_VALIDATORS.all())
         self.backup_manager = BackupManager(
             store,
             count_members=self._member_count,
@@ -234,10 +215,27 @@ class Application:
         )
         self.accounts: Callable[[], Sequence[MailAccount]] = tuple  # the mail accounts of this workstation
         self.drafts: dict[int, list[Path]] = {}  # draft files written in this session, by mailing id
+        self._services: dict[object, Any] = {}
         self._is_closed = False
 
+    def service(self, service_class: Callable[[Store], S]) -> S:
+        """Return this association's instance of a service class, creating it on first use.
+
+        Optional features reach their services this way, since nothing outside them may name these classes.
+        """
+        if service_class not in self._services:
+            self._services.setdefault(service_class, make_idempotent(service_class(self.store)))
+        service: S = self._services[service_class]
+        return service
+
+    @property
+    def enabled_features(self) -> frozenset[str]:
+        """Return the names of the features in use, optional or not; each access reads the database."""
+        with self.store.read() as unit:
+            return load_enabled_features(unit.session)
+
     def _member_count(self) -> int:
-        from secretariat.members.queries import count_active_members
+        from secretariat.features.members.queries import count_active_members
 
         today = self.today
         with self.store.read() as unit:
@@ -255,14 +253,16 @@ class Application:
         log = make_idempotent(UndoLog(self.store))
         for service in (self.dues, self.bank, self.minute_book, self.outbox):
             service.register_counters(log)
-        log.register("separation", lazy_import("merge.service:undo_merge"))
-        log.add_guard(lazy_import("meetings.voting.service.vote_times_undo_guard:check_replay_preserves_votes"))
+        log.register("separation", lazy_import("features.merge.service:undo_merge"))
+        log.add_guard(
+            lazy_import("features.meetings.voting.service.vote_times_undo_guard:check_replay_preserves_votes")
+        )
         return log
 
     @cached_property
     def mail_sender(self) -> MailSender:
         """Return the sender of this workstation's queued e-mails."""
-        sender: MailSender = lazy_import("application.mail_sender:MailSender")(
+        sender: MailSender = lazy_import("features.mail.sender:MailSender")(
             self.outbox, lambda: self.accounts(), self.clock
         )
         return sender
@@ -275,7 +275,7 @@ class Application:
     def mail_reader(self) -> BounceAndUnsubscribeScanner:
         """Return the reader of bounces in this workstation's mailboxes."""
         reader: BounceAndUnsubscribeScanner = lazy_import(
-            "application.bounces_and_unsubscribes:BounceAndUnsubscribeScanner"
+            "features.mail.bounces_and_unsubscribes:BounceAndUnsubscribeScanner"
         )(self)
         return reader
 
@@ -301,7 +301,7 @@ class Application:
         """Undo the given journal entry, or this workstation's last action, and return its label."""
         label = self.undo_log.undo(entry_id)
         if self.drafts:
-            lazy_import("application.mail_merge_and_queueing:remove_undone_drafts")(self)
+            lazy_import("features.mail.mail_merge_and_queueing:remove_undone_drafts")(self)
         return label
 
     def redo(self) -> str:
@@ -323,17 +323,17 @@ class Application:
         build_demo(self, profile=profile, members=members, today=today, progress=progress or Progress())
         self.store.make_history_permanent()
 
-    import_sample_statement = lazy_import("demo.bank_statement:import_sample_statement")
-    anonymise = lazy_import("application.anonymisation:anonymise")
+    import_sample_statement = lazy_import("features.bank.demo:import_sample_statement")
+    anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
     check = lazy_import("application.integrity_checks:build_integrity_report")
-    paid_ahead = lazy_import("application.prepaid_members:load_prepaid_members")
+    paid_ahead = lazy_import("features.dues.prepaid_members:load_prepaid_members")
 
     def next_assembly_reference(self) -> str:
         """Return the reference of the next general assembly to convene.
 
         Raises ``NoAssemblyError`` if there is none.
         """
-        from secretariat.application.convocation_printing import next_assembly_reference
+        from secretariat.features.meetings.convocation_printing import next_assembly_reference
 
         return next_assembly_reference(self.meetings)
 
@@ -341,7 +341,7 @@ class Application:
         self, reference: str, target: Path, *, record: bool = False, progress: Progress | None = None
     ) -> PrintedConvocations:
         """Write the convocations of a meeting to a PDF; with ``record``, also queue them for posting."""
-        from secretariat.application.convocation_printing import print_convocations
+        from secretariat.features.meetings.convocation_printing import print_convocations
 
         return print_convocations(self, reference, target, record=record, progress=progress or Progress())
 

@@ -7,9 +7,9 @@ from dataclasses import dataclass, fields
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MembershipYearKind, Territory
 from secretariat.core.i18n import _
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MembershipYearKind, Territory
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
@@ -52,9 +52,9 @@ class InitialSetup:
 
         Must run on the database thread.
         """
-        from secretariat.dues.commands import SaveScale
-        from secretariat.dues.rules.scale_brackets import ScaleLineRow
-        from secretariat.members.commands import SaveCategory, SaveCollege
+        from secretariat.features.dues.commands import SaveScale
+        from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+        from secretariat.features.members.commands import SaveCategory, SaveCollege
 
         app.association.create_association(self.association)
         member = app.members.save_category(SaveCategory(name=_("Member"), position=1))

@@ -8,36 +8,11 @@ from importlib import import_module
 from typing import Any
 
 from secretariat.db.idempotency import make_idempotent
+from secretariat.hookspecs.database import MODELS
 
 # Import all models: opening a file checks every table, and a deletion or an undo may affect any of them.
-for _module in (
-    "db.attachments",
-    "association.models",
-    "members.models",
-    "mailing.models",
-    "dues.models",
-    "bank.models",
-    "events.models",
-    "committees.models",
-    "meetings.models",
-    "meetings.proxies.models",
-    "meetings.voting.models",
-    "meetings.live_meeting.models",
-    "meetings.minute_book.models",
-    "meetings.decisions.models",
-    "newsletter.models",
-    "objectives.models",
-    "projects.models",
-    "related_members.models",
-    "accounting.models",
-    "notes.models",
-    "privacy.models",
-    "reports.models",
-    "charters.models",
-    "press.models",
-    "grants.models",
-):
-    import_module(f"secretariat.{_module}")
+for _import_models in MODELS.all():
+    _import_models()
 
 
 def lazy_import(path: str) -> Callable[..., Any]:

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from secretariat.committees.models import Mandate
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date_and_time, format_list, format_number
 from secretariat.db.repair import RepairResult
-from secretariat.dues.models import DepositSlip, Due, Invoice, Payment
-from secretariat.events.models import Event, Registration
-from secretariat.mailing.models import Message
-from secretariat.meetings.decisions.models import MeetingDecision
-from secretariat.meetings.models import Meeting, MeetingMinutes
-from secretariat.meetings.proxies.models import Proxy
-from secretariat.meetings.voting.models import Election, Resolution
-from secretariat.members.models import Membership
+from secretariat.features.committees.models import Mandate
+from secretariat.features.dues.models import DepositSlip, Due, Invoice, Payment
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.mail.models import Message
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.voting.models import Election, Resolution
+from secretariat.features.members.models import Membership
 
 _MODEL_LABELS = {
     Membership: N_("Members"),

@@ -73,8 +73,11 @@ class CommandContext:
 
 
 def add_command_group(commands: Any, name: str, help_text: str) -> Any:
-    """Register a command that has subcommands, and return its subparsers."""
-    return commands.add_parser(name, help=help_text).add_subparsers(dest="action", required=True)
+    """Register a command that has subcommands, unless another feature already did, and return its subparsers."""
+    if name not in commands.choices:
+        parser = commands.add_parser(name, help=help_text)
+        parser.set_defaults(subcommands=parser.add_subparsers(dest="action", required=True))
+    return commands.choices[name].get_default("subcommands")
 
 
 def add_command(

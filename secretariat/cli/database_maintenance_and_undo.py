@@ -102,8 +102,8 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
 def create_association(context: CommandContext, arguments: Any) -> None:
     """Create the database of a new association with the default setup."""
     from secretariat.application.initial_setup import InitialSetup
-    from secretariat.association.commands import CreateAssociation
-    from secretariat.association.rules import Territory
+    from secretariat.features.association.commands import CreateAssociation
+    from secretariat.features.association.rules import Territory
 
     regional_settings: dict[str, Any] = {}
     if arguments.currency == "XPF":

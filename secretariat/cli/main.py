@@ -8,49 +8,23 @@ import os
 import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from importlib import import_module
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from secretariat import __version__
+from secretariat.cli import database_maintenance_and_undo
 from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError
 from secretariat.cli.console import echo_error
-from secretariat.core.errors import OperationCancelledError, SecretariatError
+from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.registry import find_feature
 from secretariat.core.workstation_settings import Settings
+from secretariat.hookspecs.cli import CLI_COMMANDS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 logger = logging.getLogger("secretariat")
-
-# Modules that register commands, in help order. Imported on demand, as each loads its feature's rules.
-_COMMAND_MODULES = (
-    "database_maintenance_and_undo",
-    "search",
-    "members",
-    "meetings",
-    "assembly_proxies_and_decisions",
-    "evoting",
-    "resolutions_and_elections",
-    "events",
-    "badges_and_certificates",
-    "dues",
-    "dues_scales_and_headcounts",
-    "payments",
-    "deposit_slips",
-    "bank",
-    "invoices",
-    "grants",
-    "accounting",
-    "mail",
-    "dues_letters",
-    "tasks_and_notes",
-    "merge",
-    "privacy",
-    "report",
-    "projects_and_action_plan",
-    "charters",
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,10 +57,7 @@ _ARGPARSE_MESSAGES = (
 
 
 def build_parser(command_name: str = "") -> argparse.ArgumentParser:
-    """Build the argument parser, importing command modules only until ``command_name`` is registered.
-
-    All commands are registered if none has that name.
-    """
+    """Build the argument parser, with only the feature that declares ``command_name``, or all if none does."""
     vars(argparse)["_"] = _
     parser = argparse.ArgumentParser(prog="secretariat", description=_("The secretariat of an association."))
     version = _("show program's version number and exit")
@@ -102,10 +73,11 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    for module_name in sorted(_COMMAND_MODULES, key=lambda name: name != command_name):
-        import_module(f"secretariat.cli.{module_name}").add_commands(commands)
-        if command_name in commands.choices:
-            break
+    database_maintenance_and_undo.add_commands(commands)
+    if command_name not in commands.choices:
+        declared = CLI_COMMANDS.all()
+        for group in [group for group in declared if command_name in group.names] or declared:
+            group.add(commands)
     return parser
 
 
@@ -135,6 +107,7 @@ def run(
         parser.print_usage(sys.stderr)
         return CommandResult(code=2)
     try:
+        _check_feature_enabled(context, arguments.run)
         arguments.run(context, arguments)
     except NoDatabaseGivenError as error:
         echo_error(str(error))
@@ -156,6 +129,17 @@ def run(
     finally:
         _close(context)
     return CommandResult(code=0, open_target=context.open_target)
+
+
+def _check_feature_enabled(context: CommandContext, handler: Callable[..., object]) -> None:
+    """Raise ``UserError`` if a command's handler belongs to a feature that is switched off."""
+    feature = find_feature((handler.func if isinstance(handler, partial) else handler).__module__)
+    if feature is not None and feature.is_optional and feature.name not in context.app.enabled_features:
+        raise UserError(
+            N_("The feature “{title}” is switched off. To switch it on: secretariat --db FILE features on {name}"),
+            title=_(feature.title),
+            name=feature.name,
+        )
 
 
 def _close(context: CommandContext) -> None:

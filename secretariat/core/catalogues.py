@@ -67,7 +67,7 @@ def update_catalogue(po: Path, messages: Catalog) -> list[str]:
     catalogue.obsolete.clear()
     catalogue.creation_date = creation_date
     target = io.BytesIO()
-    write_po(target, catalogue, width=0, sort_output=True, include_lineno=False)
+    write_po(target, catalogue, width=0, sort_output=True, no_location=True)
     po.write_bytes(target.getvalue())
     return [str(entry.id) for entry in catalogue if entry.id and not all(_as_tuple(entry.string))]
 
@@ -80,7 +80,7 @@ def create_catalogue(po: Path, messages: Catalog) -> None:
     new = Catalog(locale=po.stem, project="Secrétariat", charset="utf-8", fuzzy=False)
     new.update(messages)
     with po.open("xb") as file:
-        write_po(file, new, width=0, sort_output=True, include_lineno=False)
+        write_po(file, new, width=0, sort_output=True, no_location=True)
 
 
 def _as_tuple(string: str | list[str] | tuple[str, ...] | None) -> tuple[str, ...]:

@@ -8,9 +8,9 @@ from datetime import date
 from decimal import Decimal
 from random import Random
 
-from secretariat.association.rules import Territory
 from secretariat.core.date_parsing_and_holidays import is_working_day
 from secretariat.demo import sample_names
+from secretariat.features.association.rules import Territory
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

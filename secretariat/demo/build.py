@@ -8,8 +8,6 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-from secretariat.association.commands import CreateAssociation, SaveSignatory
-from secretariat.association.rules import Territory
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -17,37 +15,39 @@ from secretariat.db.backup import delete_backups
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.demo.association_profiles import PROFILES, DemoProfile
-from secretariat.demo.charters import create_demo_charters
-from secretariat.demo.committees import COMMISSION_SEATS, create_demo_committees, is_woman
-from secretariat.demo.dues import create_demo_dues, create_demo_scale
 from secretariat.demo.event_and_assembly_dates import compute_report_year, is_year_end_break
-from secretariat.demo.events import (
+from secretariat.features.association.commands import CreateAssociation, SaveSignatory
+from secretariat.features.association.rules import Territory
+from secretariat.features.charters.demo import create_demo_charters
+from secretariat.features.committees.demo import COMMISSION_SEATS, create_demo_committees, is_woman
+from secretariat.features.dues.demo import create_demo_dues, create_demo_scale
+from secretariat.features.events.demo.current_year import (
     DemoAttendee,
     assign_events_to_committees,
     generate_demo_events,
     record_last_training_attendance,
 )
-from secretariat.demo.gdpr_access_request import create_demo_privacy_request
-from secretariat.demo.grants import create_demo_grants
-from secretariat.demo.meetings import create_demo_meetings
-from secretariat.demo.members import generate_demo_members
-from secretariat.demo.newsletter_and_tenders import create_demo_tenders, send_last_newsletter
-from secretariat.demo.notes_and_tasks import create_demo_notes
-from secretariat.demo.objectives import create_demo_objectives
-from secretariat.demo.past_events import apply_attendance_habits, generate_past_events, restrict_to_commission
-from secretariat.demo.press import create_demo_press, create_earlier_coverage
-from secretariat.demo.projects import create_demo_projects
-from secretariat.demo.statutes import iter_demo_statutes
-from secretariat.demo.volunteer_hours_and_subsidiaries import (
-    create_demo_hours,
-    link_demo_subsidiaries,
-    record_attendance_hours,
+from secretariat.features.events.demo.past_events import (
+    apply_attendance_habits,
+    generate_past_events,
+    restrict_to_commission,
 )
-from secretariat.members.commands import NewMemberData, SaveCategory, SaveCollege, SaveList
-from secretariat.members.models import Headcount
-from secretariat.members.rules import State
-from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.overview.member_filter_evaluation import GROUP, LATE
+from secretariat.features.grants.demo import create_demo_grants
+from secretariat.features.meetings.demo.meetings import create_demo_meetings
+from secretariat.features.meetings.demo.statutes import iter_demo_statutes
+from secretariat.features.member_directory.member_filter_evaluation import GROUP, LATE
+from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege, SaveList
+from secretariat.features.members.demo import generate_demo_members
+from secretariat.features.members.models import Headcount
+from secretariat.features.members.rules import State
+from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.features.newsletter.demo import create_demo_tenders, send_last_newsletter
+from secretariat.features.objectives.demo import create_demo_objectives
+from secretariat.features.press.demo import create_demo_press, create_earlier_coverage
+from secretariat.features.privacy.demo import create_demo_privacy_request
+from secretariat.features.projects.demo import create_demo_projects
+from secretariat.features.tasks.demo import create_demo_notes
+from secretariat.features.volunteering.demo import create_demo_hours, link_demo_subsidiaries, record_attendance_hours
 
 SEED = 1901
 _BOARD_RESERVE_COUNT = 22  # candidates and former members of the board

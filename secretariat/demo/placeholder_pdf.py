@@ -5,7 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from typing import Any
 
-from secretariat.association.letterhead_data import build_letterhead
+from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 

@@ -13,8 +13,8 @@ from shiboken6 import isValid
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.routes import ReopenFileRoute
 from secretariat.db.idempotency import RetryableOperation
-from secretariat.overview.routes import ReopenFileRoute
 from secretariat.ui.double_click_guard import block_pressed_button
 
 if TYPE_CHECKING:

@@ -11,14 +11,15 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from secretariat.overview.routes import Route
+from secretariat.core.registry import get_features
+from secretariat.core.routes import Route
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.ui.mailing.background_sender import BackgroundMailSender
+    from secretariat.features.mail.ui.background_sender import BackgroundMailSender
 
 
 class UiChangeFeed(QObject):
@@ -97,6 +98,7 @@ class UiContext:
     theme: Theme
     settings: Any = None
     zone: tzinfo | None = None  # the association's time zone, used for all displayed times
+    features: frozenset[str] = field(default_factory=lambda: frozenset(get_features()))  # names of those in use
     drafts: FormDrafts = field(default_factory=FormDrafts)
     notices: NoticeBoard = field(default_factory=NoticeBoard)
     ask_open: Callable[..., Path | None] = _ask_open
@@ -113,7 +115,7 @@ class UiContext:
     @cached_property
     def mail_sender(self) -> BackgroundMailSender:
         """Return the background sender of queued e-mails."""
-        from secretariat.ui.mailing.background_sender import BackgroundMailSender
+        from secretariat.features.mail.ui.background_sender import BackgroundMailSender
 
         return BackgroundMailSender(self, self.runner)
 

@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QWidget
 
-from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
+from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.pdf.printed_list import Align, PrintedList, write_listing
 from secretariat.pdf.printed_list import PdfColumn as PrintedColumn
 from secretariat.ui.context import UiContext

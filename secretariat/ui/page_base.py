@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Protocol
 from PySide6.QtWidgets import QMenu, QWidget
 
 if TYPE_CHECKING:
-    from secretariat.overview.routes import Route
+    from secretariat.core.routes import Route
     from secretariat.ui.context import UiContext
     from secretariat.ui.list_export import ExportableList
 
@@ -53,7 +53,7 @@ class Page(QWidget):
 
     def repeat_record(self) -> None:
         """Duplicate the current record (Ctrl+D). By default, open the next season's planning."""
-        from secretariat.overview.routes import NextSeasonRoute
+        from secretariat.core.routes import NextSeasonRoute
 
         if not self.has_own_frame:
             self.context.go_to(NextSeasonRoute())

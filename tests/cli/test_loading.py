@@ -27,6 +27,6 @@ def test_each_command_asked_alone_is_the_one_of_the_whole_tree() -> None:
 def test_the_cards_load_no_command_of_the_treasurer() -> None:
     script = (
         "import sys; from secretariat.__main__ import main; main(['--db', 'bank', 'cards', '--help']);"
-        "sys.exit('secretariat.cli.bank' in sys.modules)"
+        "sys.exit('secretariat.features.dues.cli' in sys.modules)"
     )
     subprocess.run([sys.executable, "-c", script], check=True, capture_output=True)

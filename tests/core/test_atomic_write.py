@@ -22,6 +22,7 @@ from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import set_language
 from secretariat.core.workstation_settings import Settings, load_settings
 from tests.helpers.discovery import (
+    UI,
     find_modules,
 )
 
@@ -162,7 +163,7 @@ def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
 
 def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
     # Path.replace takes one argument, unlike str.replace; the screens' table models have such a method too.
-    moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", secretariat.ui)
+    moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", UI)
     assert moving == {secretariat.pdf.merge_and_sanitize}  # within its own temporary folder
     assert not find_modules(r"\b(partial|temporary)\w*\.(replace|rename)\(")
 

@@ -13,13 +13,13 @@ from typing import Any
 
 import pytest
 
-from secretariat.association.rules import Territory
 from secretariat.core.text_normalization import normalize
+from secretariat.features.association.rules import Territory
+from secretariat.features.members.importing.column_mapping import detect_column_mapping, list_skipped_columns
+from secretariat.features.members.importing.importable_fields import FIELDS
+from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
+from secretariat.features.members.importing.row_parser import MemberRowParser
 from secretariat.formats.table_reader import read_table
-from secretariat.members.importing.column_mapping import detect_column_mapping, list_skipped_columns
-from secretariat.members.importing.importable_fields import FIELDS
-from secretariat.members.importing.imported_line_draft import MemberImportDraft
-from secretariat.members.importing.row_parser import MemberRowParser
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real" / "members"
 TODAY = date(2026, 11, 24)

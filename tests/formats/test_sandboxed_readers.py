@@ -10,14 +10,16 @@ from typing import Any
 
 import pytest
 
-import secretariat.accounting.documents
 import secretariat.core.disk_backed_map
+import secretariat.features.accounting.documents
+import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.grants.documents.dossier_bundle
+import secretariat.features.mail.service.enqueue_pause_and_withdraw
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.facturx_xml_writer
-import secretariat.formats.link_preview
 import secretariat.formats.spreadsheetml_and_html_reader
 import secretariat.formats.statements.camt
 import secretariat.formats.table_reader
@@ -25,16 +27,14 @@ import secretariat.formats.text_extraction
 import secretariat.formats.vcards
 import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
-import secretariat.grants.documents.dossier_bundle
-import secretariat.mailing.service.enqueue_pause_and_withdraw
+import secretariat.net.link_preview
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
 import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
 import secretariat.selftest
-import secretariat.ui.home.help_and_about_dialogs
-import secretariat.ui.settings.logo_and_signatories
+import secretariat.ui.shell.help_and_about_dialogs
 import secretariat.ui.theme
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
@@ -109,26 +109,26 @@ SANDBOXED_MODULES = {
     secretariat.formats.table_reader,
     secretariat.formats.vcards,
     secretariat.formats.workbook_reader,
-    secretariat.formats.link_preview,
+    secretariat.net.link_preview,
     secretariat.formats.bounce_parser,
     secretariat.formats.evoting_results_reader,
     secretariat.formats.text_extraction,
 }
 OWN = {
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
-    secretariat.accounting.documents: "writes an archive, and reads none",
+    secretariat.features.accounting.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
     secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
-    secretariat.mailing.service.enqueue_pause_and_withdraw: (
+    secretariat.features.mail.service.enqueue_pause_and_withdraw: (
         "messages written here a moment ago, in a file without a name"
     ),
     secretariat.selftest: "PDFs written here",
-    secretariat.grants.documents.dossier_bundle: "writes an archive, and reads none",
+    secretariat.features.grants.documents.dossier_bundle: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
-    secretariat.ui.home.help_and_about_dialogs: "names libraries",
-    secretariat.ui.settings.logo_and_signatories: "pictures drawn anew when they were chosen",
+    secretariat.ui.shell.help_and_about_dialogs: "names libraries",
+    secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were chosen",
 }
 
 

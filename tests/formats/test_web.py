@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from secretariat.core.errors import InfrastructureError
-from secretariat.formats.local_web_server import HttpLimits, HttpResponse, WebServer
+from secretariat.net.local_web_server import HttpLimits, HttpResponse, WebServer
 
 JSON = "Content-Type: application/json\r\n"
 

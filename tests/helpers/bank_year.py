@@ -10,10 +10,11 @@ from decimal import Decimal
 from itertools import count, product
 from random import Random
 
-from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
-from secretariat.bank.rules.matching_engine import propose_matches
-from secretariat.bank.rules.matching_input_types import (
+from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.features.bank.rules.matching_engine import propose_matches
+from secretariat.features.bank.rules.matching_input_types import (
     BankMovement,
     MatchableDue,
     MatchableMember,
@@ -22,7 +23,6 @@ from secretariat.bank.rules.matching_input_types import (
     PastMatch,
     UnmatchedDeposit,
 )
-from secretariat.core.text_normalization import normalize
 
 YEAR = 2027
 _STEMS = [

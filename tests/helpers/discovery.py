@@ -14,24 +14,28 @@ from types import ModuleType
 from typing import Any
 
 import secretariat
-import secretariat.members.commands
+import secretariat.features.members.commands
+
+UI = "ui"
+"""The ``layer`` of all screens: ``secretariat.ui`` and the ``ui`` package of each feature."""
 
 
 @cache
-def read_sources(package: ModuleType = secretariat) -> dict[str, str]:
-    """Read the source of every module under a package, by dotted name, without importing any."""
-    folder = Path(package.__path__[0])
+def read_sources(layer: str = "") -> dict[str, str]:
+    """Read the source of the modules with ``layer`` in their dotted name, by that name, without importing any."""
+    folder = Path(secretariat.__path__[0])
     sources = {}
     for file in sorted(folder.rglob("*.py")):
-        name = ".".join((package.__name__, *file.relative_to(folder).with_suffix("").parts))
-        sources[name.removesuffix(".__init__")] = file.read_text(encoding="utf-8")
+        parts = file.relative_to(folder.parent).with_suffix("").parts
+        if not layer or layer in parts:
+            sources[".".join(parts).removesuffix(".__init__")] = file.read_text(encoding="utf-8")
     assert sources, f"no source in {folder}"
     return sources
 
 
-def find_modules(pattern: str | re.Pattern[str], package: ModuleType = secretariat) -> set[ModuleType]:
+def find_modules(pattern: str | re.Pattern[str], layer: str = "") -> set[ModuleType]:
     """Import the modules whose source matches a pattern. Spell our own names in it with ``name_pattern``."""
-    return {import_module(name) for name, source in read_sources(package).items() if re.search(pattern, source)}
+    return {import_module(name) for name, source in read_sources(layer).items() if re.search(pattern, source)}
 
 
 def name_pattern(*targets: Any) -> str:
@@ -53,9 +57,9 @@ def parse_module(module: ModuleType) -> ast.Module:
     return ast.parse(read_sources()[module.__name__])
 
 
-def find_subclasses(base: type, package: ModuleType) -> set[type]:
-    """Find the direct and indirect subclasses of a class that a package defines."""
-    modules = {import_module(name).__name__ for name in read_sources(package)}
+def find_subclasses(base: type, layer: str) -> set[type]:
+    """Find the direct and indirect subclasses of a class that a layer defines."""
+    modules = {import_module(name).__name__ for name in read_sources(layer)}
     classes = base.__subclasses__()
     for subclass in classes:
         classes.extend(subclass.__subclasses__())
@@ -66,7 +70,7 @@ def find_subclasses(base: type, package: ModuleType) -> set[type]:
 
 def find_commands() -> set[type]:
     """Find the dataclasses that the command modules of all features define."""
-    layer = secretariat.members.commands.__name__.rpartition(".")[2]
+    layer = secretariat.features.members.commands.__name__.rpartition(".")[2]
     commands = {
         value
         for name in read_sources()
@@ -177,9 +181,9 @@ def list_calls(module: ModuleType) -> tuple[CallSite, ...]:
 
 
 @cache
-def find_calls(target: Any, package: ModuleType = secretariat) -> tuple[CallSite, ...]:
+def find_calls(target: Any, layer: str = "") -> tuple[CallSite, ...]:
     """Find the calls of a class, function or method, and fail if there is none."""
-    modules = sorted(find_modules(rf"{target.__name__}\b", package), key=lambda module: module.__name__)
+    modules = sorted(find_modules(rf"{target.__name__}\b", layer), key=lambda module: module.__name__)
     calls = tuple(call for module in modules for call in list_calls(module) if call.is_call_of(target))
     assert calls, f"nothing calls {target}"
     return calls

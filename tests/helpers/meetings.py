@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import Counter
 
 from secretariat.application import Application
-from secretariat.meetings.minutes.rules.fact_placeholders import expand_fact_references
-from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.meetings.minutes.rules.minutes_generator import build_minutes_entries
-from secretariat.meetings.voting.commands import RecordCounts, RecordNamedVotes
-from secretariat.meetings.voting.rules.enums import BallotChoice, VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.minutes.rules.fact_placeholders import expand_fact_references
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
+from secretariat.features.meetings.voting.commands import RecordCounts, RecordNamedVotes
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 
 
 def vote_all_for(app: Application, resolution_id: int) -> None:

@@ -9,17 +9,17 @@ from sqlalchemy import select, text
 
 from secretariat.application import Application
 from secretariat.db.attachments import store_attachment
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.meetings.commands import SaveMinutes
-from secretariat.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.meetings.minute_book.rows import SealRow
-from secretariat.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
-from secretariat.meetings.minutes.documents import build_full_minutes
-from secretariat.meetings.models import Meeting, MeetingMinutes
-from secretariat.meetings.rules import MinutesState
-from secretariat.members.rules import Channel
-from secretariat.pdf.minutes import write_minutes
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.meetings.commands import SaveMinutes
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.minute_book.rows import SealRow
+from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
+from secretariat.features.meetings.minutes.documents import build_full_minutes
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.pdf.minutes import write_minutes
+from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.members.rules import Channel
 
 
 def seal_minutes(app: Application, meeting_id: int) -> SealRow:

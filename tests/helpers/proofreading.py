@@ -8,8 +8,8 @@ import re
 
 import pypdfium2
 
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.mailing.rows import Addressee
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rows import Addressee
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 
 _FAULTS = {

@@ -9,9 +9,9 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.application import Application
-from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules import BlankValue, FillInSentence
-from secretariat.meetings.statutes.rules.questions import QUESTIONS
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rules import BlankValue, FillInSentence
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS
 
 SINCE = date(2020, 1, 1)
 TEXTS = {

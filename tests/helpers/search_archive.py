@@ -15,21 +15,21 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat import bootstrap
-from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.models import Committee
-from secretariat.committees.rules import CommitteeKind
 from secretariat.core.text_normalization import normalize, sort_name, split_words
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.demo.sample_names import COMMUNES, COMPANY_PREFIXES, COMPANY_SUFFIXES, FIRST_NAMES
-from secretariat.dues.models import Payment
-from secretariat.events.models import Event
-from secretariat.meetings.decisions.models import MeetingDecision
-from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
-from secretariat.members.models import Category, Contact, Membership, Party, PartyName
-from secretariat.notes.models import Note
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.dues.models import Payment
+from secretariat.features.events.models import Event
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
+from secretariat.features.members.models import Category, Contact, Membership, Party, PartyName
+from secretariat.features.tasks.models import Note
 
 LAST_DAY = date(2027, 6, 1)
 SEED = 1901

@@ -8,11 +8,11 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
-from secretariat.events.commands import BulkEvent, CreateEvent
-from secretariat.events.rules import EventKind
-from secretariat.meetings.commands import SaveMeeting
-from secretariat.recurrence.rules import NthWeekday, Season
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.events.commands import BulkEvent, CreateEvent
+from secretariat.features.events.rules import EventKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.recurrence.rules import NthWeekday, Season
 
 NOW = datetime(2027, 6, 1, 8, 40, tzinfo=ZoneInfo("Europe/Paris"))
 MONTHS = Season(date(2026, 9, 1)).months[:10]

@@ -6,8 +6,8 @@ from datetime import date
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.association.rules import PARAMETERS_BY_NAME, MeetingKind, Statutes
-from secretariat.demo.statutes import CUSTOMARY_RULES, iter_customary_statutes
+from secretariat.features.association.rules import PARAMETERS_BY_NAME, MeetingKind, Statutes
+from secretariat.features.meetings.demo.statutes import CUSTOMARY_RULES, iter_customary_statutes
 
 _USUAL = {
     name: PARAMETERS_BY_NAME[name].deserialize(value) for name, value in CUSTOMARY_RULES[MeetingKind.ORDINARY].items()

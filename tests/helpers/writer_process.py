@@ -13,7 +13,7 @@ from time import monotonic
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.members.commands import AddMember
+from secretariat.features.members.commands import AddMember
 
 # A preloaded fork server makes child processes start quickly.
 PROCESSES = get_context("spawn" if sys.platform == "win32" else "forkserver")

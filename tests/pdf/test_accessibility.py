@@ -10,12 +10,17 @@ from xml.etree import ElementTree
 import pypdf
 import pytest
 
-from secretariat.pdf.address_labels import AddressLabel, write_labels
+from secretariat.features.committees.documents.officers_list_pdf import (
+    OfficersList,
+    OfficersSection,
+    PdfColumn,
+    write_officers,
+)
+from secretariat.features.meetings.pdf.convocation import write_convocations
+from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
+from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
+from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
-from secretariat.pdf.convocation import write_convocations
-from secretariat.pdf.membership_card import CardIssuer, write_cards
-from secretariat.pdf.prefecture_officers_list import OfficersList, OfficersSection, PdfColumn, write_officers
-from secretariat.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
 from tests.helpers.pdf.pdf_samples import HEAD, card, convocation, fonts, picture, recipient

@@ -10,7 +10,7 @@ from itertools import pairwise
 
 import pytest
 
-from secretariat.pdf.address_labels import AddressLabel, write_labels
+from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.printed_list import PdfColumn, PrintedList, write_listing

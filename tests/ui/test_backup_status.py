@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 
 from secretariat.application.backup_manager import BackupStatus
-from secretariat.ui.home.backup_status_text import format_backup_status, format_last_backup
-from secretariat.ui.home.dashboard_page import HomePage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.backups import BackupsSection
-from secretariat.ui.settings.dialog import open_settings
+from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.ui.shell.backup_status_text import format_backup_status, format_last_backup
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.backups import BackupsSection
+from secretariat.ui.shell.settings.dialog import open_settings
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -22,7 +22,7 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
 ) -> None:
     stick = home / "CLE USB"
     stick.mkdir()
-    monkeypatch.setattr("secretariat.ui.settings.backups.ask_folder", lambda *_given: stick)
+    monkeypatch.setattr("secretariat.ui.shell.settings.backups.ask_folder", lambda *_given: stick)
     dialog = open_settings(opened, opened.context, "backups")
     settle(opened)
     (section,) = dialog.findChildren(BackupsSection)

@@ -11,8 +11,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.dialog import SettingsDialog, open_settings
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import SettingsDialog, open_settings
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle

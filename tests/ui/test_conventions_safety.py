@@ -21,9 +21,9 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.file_names import safe_file_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
-from secretariat.ui.home.welcome_page import WelcomePage
-from secretariat.ui.main_window import MIN_WINDOW_SIZE, MainWindow
-from secretariat.ui.page_registry import TABS
+from secretariat.ui.shell.main_window import MIN_WINDOW_SIZE, MainWindow
+from secretariat.ui.shell.page_registry import TABS
+from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
     attribute_name,
     find_modules,
@@ -79,7 +79,7 @@ def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
 
 
 def test_the_window_comes_back_where_it_was(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.ui.window_geometry.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
+    monkeypatch.setattr("secretariat.ui.shell.window_geometry.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
     window.resize(900, 666)  # the screen of the tests is 800 wide
     QCoreApplication.processEvents()
     window.close()

@@ -10,12 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
-import secretariat.ui
-from secretariat.meetings.minute_book.rows import FilingPack
-from secretariat.meetings.planning.rows import SecondMeetingWindow
-from secretariat.members.rules import Channel
-from secretariat.merge.commands import MergeRecords
-from secretariat.overview.routes import (
+from secretariat.core.routes import (
     CallMissingDuesRoute,
     DuesScalesRoute,
     MeetingRoute,
@@ -24,53 +19,58 @@ from secretariat.overview.routes import (
     NewsletterRoute,
     NextSeasonRoute,
 )
+from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
+from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
+from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
+from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
+from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
+from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
+from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
+from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
+from secretariat.features.grants.ui.attachments import GrantFilesDialog
+from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
+from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
+from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
+from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
+from secretariat.features.mail.ui.shared.sent_message_dialog import SentMessageDialog, open_sent_message
+from secretariat.features.meetings.minute_book.rows import FilingPack
+from secretariat.features.meetings.planning.rows import SecondMeetingWindow
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.prefecture_pack_dialog import PrefecturePackDialog
+from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
+from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
+from secretariat.features.member_directory.ui.import_wizard import MemberImportWizard
+from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.member_directory.ui.merge_dialog import MergeDialog, open_merge_dialog
+from secretariat.features.member_directory.ui.merge_target_picker import MergeTargetPicker
+from secretariat.features.member_directory.ui.timeline_entry_viewer import TimelineEntryDialog
+from secretariat.features.member_directory.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
+from secretariat.features.members.rules import Channel
+from secretariat.features.merge.commands import MergeRecords
+from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
+from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
+from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
+from secretariat.features.recurrence.ui.repeat_event_dialog import RepeatDialog
+from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
-from secretariat.ui.dues.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
-from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
-from secretariat.ui.events.badge_print_dialog import BadgesDialog
-from secretariat.ui.events.half_day_attendance_dialog import HalfDaysDialog
-from secretariat.ui.events.open_badge_and_checkin_dialogs import open_badges, open_half_days
-from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
-from secretariat.ui.events.participant_import.event_picker import WhichEventDialog
-from secretariat.ui.evoting.export_import_dialog import EvotingDialog
-from secretariat.ui.grants.attachments import GrantFilesDialog
-from secretariat.ui.grants.dossier_dialog import GrantDossierDialog
-from secretariat.ui.home.help_and_about_dialogs import AboutDialog, HelpDialog
-from secretariat.ui.home.new_association_wizard import NewAssociationWizard
-from secretariat.ui.mailing.account_dialog import MailAccountDialog, open_account_dialog
-from secretariat.ui.mailing.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
-from secretariat.ui.mailing.message_list_dialog import MessageListDialog, open_mailing_recipients
-from secretariat.ui.mailing.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
-from secretariat.ui.mailing.sent_message_dialog import SentMessageDialog, open_sent_message
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
-from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
-from secretariat.ui.meetings.print_extract_decisions_ballots import ExtractDialog
-from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
-from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
-from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
-from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
-from secretariat.ui.members.admission_dialog import AdmissionDialog
-from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
-from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog
-from secretariat.ui.members.import_wizard import MemberImportWizard
-from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
-from secretariat.ui.members.merge_dialog import MergeDialog, open_merge_dialog
-from secretariat.ui.members.merge_target_picker import MergeTargetPicker
-from secretariat.ui.members.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
-from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
-from secretariat.ui.notes.timeline_entry_viewer import TimelineEntryDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.privacy.erasure_dialog import ErasureDialog, open_erasure_dialog
-from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
-from secretariat.ui.recurrence.repeat_event_dialog import RepeatDialog
-from secretariat.ui.settings.dialog import SettingsDialog
-from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.settings.dialog import SettingsDialog
 from tests.helpers.discovery import (
+    UI,
     find_subclasses,
 )
 from tests.helpers.ui import registration_forms
@@ -301,7 +301,7 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Si
 
 
 def test_every_dialog_is_walked() -> None:
-    dialogs = find_subclasses(QDialog, secretariat.ui)
+    dialogs = find_subclasses(QDialog, UI)
     assert dialogs - {base for dialog in dialogs for base in dialog.__bases__} == set(OPENERS)
 
 

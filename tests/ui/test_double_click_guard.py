@@ -12,13 +12,13 @@ from PySide6.QtGui import QContextMenuEvent, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QMenu
 
-from secretariat.dues.rows import DueRow
-from secretariat.overview.routes import DuesRoute
+from secretariat.core.routes import DuesRoute
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.ui.campaign_view import CampaignView
+from secretariat.features.dues.ui.page import DuesPage
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
-from secretariat.ui.dues.campaign_view import CampaignView
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.text_list import TextList

@@ -17,74 +17,76 @@ import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
+import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
+import secretariat.features.association.ui.identity_settings
+import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.charters.ui.charter_and_signature_forms
+import secretariat.features.committees.ui.committee_and_mandate_editors
+import secretariat.features.committees.ui.main_view
+import secretariat.features.committees.ui.volunteer_hours_page
+import secretariat.features.dues.ui.campaign_controller
+import secretariat.features.dues.ui.due_and_payment_side_forms
+import secretariat.features.dues.ui.due_menu
+import secretariat.features.dues.ui.payment_batch
+import secretariat.features.dues.ui.scale_editor
+import secretariat.features.events.ui.editor
+import secretariat.features.events.ui.event_settings
+import secretariat.features.events.ui.lifecycle_export_print_actions
+import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.grants.ui.application_and_step_forms
+import secretariat.features.grants.ui.expense_form
+import secretariat.features.grants.ui.questionnaire_and_report_forms
+import secretariat.features.mail.ui.outbox_actions
+import secretariat.features.mail.ui.template_list
+import secretariat.features.meetings.ui.agenda_convocation_attachment_actions
+import secretariat.features.meetings.ui.decision_follow_up_forms
+import secretariat.features.meetings.ui.election_setup_dialog
+import secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions
+import secretariat.features.meetings.ui.live_meeting.election_view
+import secretariat.features.meetings.ui.live_meeting.new_resolution_editor
+import secretariat.features.meetings.ui.live_meeting.proxies_view
+import secretariat.features.meetings.ui.live_meeting.vote_actions
+import secretariat.features.meetings.ui.meeting_and_agenda_forms
+import secretariat.features.meetings.ui.minutes.fact_actions
+import secretariat.features.meetings.ui.minutes.fact_dialogs
+import secretariat.features.meetings.ui.minutes.vote_count_corrections
+import secretariat.features.meetings.ui.minutes.vote_dialogs
+import secretariat.features.meetings.ui.resolution_editor
+import secretariat.features.member_directory.ui.contact_dialog
+import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
+import secretariat.features.member_directory.ui.filter_criteria_dialog
+import secretariat.features.member_directory.ui.form_value_conversion
+import secretariat.features.member_directory.ui.note_and_attachment_actions
+import secretariat.features.member_directory.ui.status_and_headcount_dialogs
+import secretariat.features.members.ui.category_and_college_settings
+import secretariat.features.members.ui.custom_field_settings
+import secretariat.features.newsletter.ui.block_editor
+import secretariat.features.newsletter.ui.tenders_block
+import secretariat.features.objectives.ui.objective_and_action_forms
+import secretariat.features.press.ui.edit_forms
+import secretariat.features.privacy.ui.gdpr_request_dialog
+import secretariat.features.privacy.ui.retention_periods
+import secretariat.features.projects.ui.workflow_step_forms
+import secretariat.features.related_members.ui.related_voters_dialog
+import secretariat.features.tasks.ui.shared.note_composer
+import secretariat.features.tasks.ui.shared.task_and_note_dialogs
 import secretariat.ui
-import secretariat.ui.accounting.unlock_and_accounts_dialogs
-import secretariat.ui.charters.charter_and_signature_forms
-import secretariat.ui.committees.committee_and_mandate_editors
-import secretariat.ui.committees.main_view
-import secretariat.ui.committees.volunteer_hours_page
-import secretariat.ui.dues.campaign_controller
-import secretariat.ui.dues.due_and_payment_side_forms
-import secretariat.ui.dues.due_menu
-import secretariat.ui.dues.payment_batch
-import secretariat.ui.dues.scale_editor
-import secretariat.ui.events.editor
-import secretariat.ui.events.lifecycle_export_print_actions
-import secretariat.ui.events.registration_and_ticket_forms
-import secretariat.ui.grants.application_and_step_forms
-import secretariat.ui.grants.expense_form
-import secretariat.ui.grants.questionnaire_and_report_forms
-import secretariat.ui.home.help_and_about_dialogs
-import secretariat.ui.live_meeting.checkin_and_lifecycle_actions
-import secretariat.ui.live_meeting.election_view
-import secretariat.ui.live_meeting.new_resolution_editor
-import secretariat.ui.live_meeting.proxies_view
-import secretariat.ui.live_meeting.vote_actions
-import secretariat.ui.mailing.outbox_actions
-import secretariat.ui.mailing.template_list
-import secretariat.ui.meetings.agenda_convocation_attachment_actions
-import secretariat.ui.meetings.decision_follow_up_forms
-import secretariat.ui.meetings.election_setup_dialog
-import secretariat.ui.meetings.meeting_and_agenda_forms
-import secretariat.ui.meetings.minutes_fact_actions
-import secretariat.ui.meetings.minutes_fact_dialogs
-import secretariat.ui.meetings.minutes_vote_count_corrections
-import secretariat.ui.meetings.minutes_vote_dialogs
-import secretariat.ui.meetings.related_voters_dialog
-import secretariat.ui.meetings.resolution_editor
-import secretariat.ui.members.contact_dialog
-import secretariat.ui.members.contact_transfer_death_dialogs
-import secretariat.ui.members.filter_criteria_dialog
-import secretariat.ui.members.form_value_conversion
-import secretariat.ui.members.note_and_attachment_actions
-import secretariat.ui.members.status_and_headcount_dialogs
-import secretariat.ui.newsletter.block_editor
-import secretariat.ui.newsletter.tenders_block
-import secretariat.ui.notes.note_composer
-import secretariat.ui.notes.task_and_note_dialogs
-import secretariat.ui.objectives.objective_and_action_forms
-import secretariat.ui.press.edit_forms
-import secretariat.ui.privacy.gdpr_request_dialog
-import secretariat.ui.privacy.retention_periods
-import secretariat.ui.projects.workflow_step_forms
-import secretariat.ui.settings.association_identity
-import secretariat.ui.settings.custom_fields
-import secretariat.ui.settings.event_settings
-import secretariat.ui.settings.logo_and_signatories
-import secretariat.ui.settings.member_categories_and_colleges
-from secretariat.accounting.commands import SetAccountNumbers, UnlockAccounts
+import secretariat.ui.shell.help_and_about_dialogs
 from secretariat.application import Application
-from secretariat.association.commands import SetStatute, SetTemplate
-from secretariat.association.models import Association, AssociationSignatory
-from secretariat.bank.commands import MatchLine
-from secretariat.charters.commands import RecordLobbyingApproach, RecordSignatures
-from secretariat.charters.models import CharterSignature
-from secretariat.committees.commands import EndMandate, RecordDeclaration, SetHourRate
-from secretariat.committees.models import Committee, Mandate, VolunteerHours
 from secretariat.core.errors import UserError
+from secretariat.core.routes import DataRequestsRoute, NewsletterRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.dues.commands import (
+from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
+from secretariat.features.association.commands import SetStatute, SetTemplate
+from secretariat.features.association.models import Association, AssociationSignatory
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
+from secretariat.features.charters.models import CharterSignature
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SetHourRate
+from secretariat.features.committees.models import Committee, Mandate, VolunteerHours
+from secretariat.features.committees.ui.main_view import CommitteesView
+from secretariat.features.dues.commands import (
     CallDues,
     CallMissingDues,
     CreditInvoice,
@@ -92,33 +94,36 @@ from secretariat.dues.commands import (
     RecordDebtorNote,
     RecordPayment,
 )
-from secretariat.dues.commands.scales_and_headcounts import (
+from secretariat.features.dues.commands.scales_and_headcounts import (
     AdjustDuesToHeadcounts,
     LinkScaleResolution,
     RecordHeadcounts,
     SimulateScale,
 )
-from secretariat.dues.models import Scale
-from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands import CreateEvent, RegisterParticipant
-from secretariat.events.commands.half_days import SaveHalfDay
-from secretariat.events.commands.tickets_and_participant_import import (
+from secretariat.features.dues.models import Scale
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.half_days import SaveHalfDay
+from secretariat.features.events.commands.tickets_and_participant_import import (
     ImportParticipants,
     ParticipantFile,
     RecordTicketPayment,
     SetTicketTypes,
 )
-from secretariat.events.models import Event, Registration
-from secretariat.meetings.commands import RecordPresence, SaveDocument
-from secretariat.meetings.decisions.models import MeetingDecision
-from secretariat.meetings.live_meeting.commands import (
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.meetings.commands import RecordPresence, SaveDocument
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
     MeetingCheckIn,
     MeetingCheckOut,
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.meetings.minutes.commands import (
+from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
     CorrectEarlierRound,
     CorrectMovement,
@@ -129,11 +134,14 @@ from secretariat.meetings.minutes.commands import (
     RecordExternalConvocation,
     WriteResolution,
 )
-from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
-from secretariat.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
-from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.voting.commands import (
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation, open_opening_dialog
+from secretariat.features.meetings.ui.minutes.vote_dialogs import open_resolution_text_dialog
+from secretariat.features.meetings.voting.commands import (
     ImportOnlineVotes,
     MarkVoted,
     RecordCounts,
@@ -142,43 +150,36 @@ from secretariat.meetings.voting.commands import (
     SaveCandidate,
     SaveResolution,
 )
-from secretariat.meetings.voting.models import Election, Resolution
-from secretariat.members.commands import SaveCustomField
-from secretariat.members.commands.add_edit_member import AddMember, SetHeadcount
-from secretariat.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.contacts_and_member_settings import AddConsent, AddContact, SaveList
-from secretariat.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit
-from secretariat.members.models import Category, College, Contact, CustomField, Party
-from secretariat.merge.commands import BecomeContact, MergeRecords
-from secretariat.newsletter.commands import AddBlock, SaveTender, SetBlock
-from secretariat.newsletter.models import Tender
-from secretariat.notes.commands import AddNote, SaveTask
-from secretariat.objectives.models import Action
-from secretariat.overview.routes import DataRequestsRoute, NewsletterRoute
-from secretariat.press.models import PressContact
-from secretariat.privacy.commands import SaveDataRequest, SaveRetentionYears
-from secretariat.privacy.rules import DEFAULT_RETENTION_YEARS
-from secretariat.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
-from secretariat.projects.models import Project
-from secretariat.recurrence.commands import RepeatOccasions
-from secretariat.related_members.commands import SetRelatedMembersLimits
-from secretariat.reports.commands import SaveReportSentence
-from secretariat.ui.committees.main_view import CommitteesView
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form
-from secretariat.ui.mailing.page import MailPage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation, open_opening_dialog
-from secretariat.ui.meetings.minutes_vote_dialogs import open_resolution_text_dialog
-from secretariat.ui.members.contact_dialog import open_contact_dialog
-from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
-from secretariat.ui.projects.workflow_step_forms import ProjectForms
-from secretariat.ui.settings.dialog import open_settings
+from secretariat.features.meetings.voting.models import Election, Resolution
+from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
+from secretariat.features.members.commands import SaveCustomField
+from secretariat.features.members.commands.add_edit_member import AddMember, SetHeadcount
+from secretariat.features.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
+from secretariat.features.members.commands.contacts_and_member_settings import AddConsent, AddContact, SaveList
+from secretariat.features.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit
+from secretariat.features.members.models import Category, College, Contact, CustomField, Party
+from secretariat.features.merge.commands import BecomeContact, MergeRecords
+from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
+from secretariat.features.newsletter.models import Tender
+from secretariat.features.objectives.models import Action
+from secretariat.features.press.models import PressContact
+from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
+from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
+from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
+from secretariat.features.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
+from secretariat.features.projects.models import Project
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.features.recurrence.commands import RepeatOccasions
+from secretariat.features.related_members.commands import SetRelatedMembersLimits
+from secretariat.features.reports.commands import SaveReportSentence
+from secretariat.features.tasks.commands import AddNote, SaveTask
+from secretariat.ui.kit.master_detail_page import build_identity_kwargs
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.form_to_command import build_command_from_form
-from secretariat.ui.widgets.master_detail_page import build_identity_kwargs
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
 from tests.helpers.discovery import (
+    UI,
     attribute_name,
     find_commands,
     find_imported,
@@ -408,7 +409,7 @@ def edit_press_contact(window: MainWindow) -> int:
 
 EDITORS = (
     Edited(
-        form_source=secretariat.ui.charters.charter_and_signature_forms,
+        form_source=secretariat.features.charters.ui.charter_and_signature_forms,
         tab="pledges",
         kind=CharterSignature,
         typed="signer",
@@ -416,7 +417,7 @@ EDITORS = (
         opener=edit_signature,
     ),
     Edited(
-        form_source=secretariat.ui.press.edit_forms,
+        form_source=secretariat.features.press.ui.edit_forms,
         tab="mail",
         kind=PressContact,
         typed="subjects",
@@ -424,7 +425,7 @@ EDITORS = (
         opener=edit_press_contact,
     ),
     Edited(
-        form_source=secretariat.ui.members.form_value_conversion,
+        form_source=secretariat.features.member_directory.ui.form_value_conversion,
         tab="members",
         kind=Party,
         typed="city",
@@ -432,7 +433,7 @@ EDITORS = (
         opener=edit_member,
     ),
     Edited(
-        form_source=secretariat.ui.members.contact_dialog,
+        form_source=secretariat.features.member_directory.ui.contact_dialog,
         tab="members",
         kind=Contact,
         typed="function",
@@ -440,7 +441,7 @@ EDITORS = (
         opener=edit_contact,
     ),
     Edited(
-        form_source=secretariat.ui.events.editor,
+        form_source=secretariat.features.events.ui.editor,
         tab="events",
         kind=Event,
         typed="place",
@@ -448,7 +449,7 @@ EDITORS = (
         opener=edit_event,
     ),
     Edited(
-        form_source=secretariat.ui.events.registration_and_ticket_forms,
+        form_source=secretariat.features.events.ui.registration_and_ticket_forms,
         tab="events",
         kind=Registration,
         typed="note",
@@ -456,7 +457,7 @@ EDITORS = (
         opener=edit_registration,
     ),
     Edited(
-        form_source=secretariat.ui.dues.scale_editor,
+        form_source=secretariat.features.dues.ui.scale_editor,
         tab="dues",
         kind=Scale,
         typed="name",
@@ -464,7 +465,7 @@ EDITORS = (
         opener=edit_scale,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
         tab="meetings",
         kind=Meeting,
         typed="room",
@@ -472,7 +473,7 @@ EDITORS = (
         opener=edit_meeting,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
         tab="meetings",
         kind=MeetingAgendaItem,
         typed="title",
@@ -480,7 +481,7 @@ EDITORS = (
         opener=edit_item,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
         tab="meetings",
         kind=MeetingDocument,
         typed="title",
@@ -488,7 +489,7 @@ EDITORS = (
         opener=edit_document,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.resolution_editor,
+        form_source=secretariat.features.meetings.ui.resolution_editor,
         tab="meetings",
         kind=Resolution,
         typed="title",
@@ -496,7 +497,7 @@ EDITORS = (
         opener=edit_resolution,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.election_setup_dialog,
+        form_source=secretariat.features.meetings.ui.election_setup_dialog,
         tab="meetings",
         kind=Election,
         typed="seats",
@@ -505,7 +506,7 @@ EDITORS = (
         letter="1",
     ),
     Edited(
-        form_source=secretariat.ui.meetings.decision_follow_up_forms,
+        form_source=secretariat.features.meetings.ui.decision_follow_up_forms,
         tab="meetings",
         kind=MeetingDecision,
         typed="text",
@@ -513,7 +514,7 @@ EDITORS = (
         opener=edit_decision,
     ),
     Edited(
-        form_source=secretariat.ui.projects.workflow_step_forms,
+        form_source=secretariat.features.projects.ui.workflow_step_forms,
         tab="projects",
         kind=Project,
         typed="title",
@@ -521,7 +522,7 @@ EDITORS = (
         opener=project_forms.edit_project,
     ),
     Edited(
-        form_source=secretariat.ui.objectives.objective_and_action_forms,
+        form_source=secretariat.features.objectives.ui.objective_and_action_forms,
         tab="objectives",
         kind=Action,
         typed="name",
@@ -529,7 +530,7 @@ EDITORS = (
         opener=project_forms.edit_action,
     ),
     Edited(
-        form_source=secretariat.ui.committees.committee_and_mandate_editors,
+        form_source=secretariat.features.committees.ui.committee_and_mandate_editors,
         tab="meetings",
         kind=Committee,
         typed="name",
@@ -537,7 +538,7 @@ EDITORS = (
         opener=edit_in_bodies("bodies"),
     ),
     Edited(
-        form_source=secretariat.ui.committees.committee_and_mandate_editors,
+        form_source=secretariat.features.committees.ui.committee_and_mandate_editors,
         tab="meetings",
         kind=Mandate,
         typed="title",
@@ -545,7 +546,7 @@ EDITORS = (
         opener=edit_in_bodies("mandates"),
     ),
     Edited(
-        form_source=secretariat.ui.committees.volunteer_hours_page,
+        form_source=secretariat.features.committees.ui.volunteer_hours_page,
         tab="meetings",
         kind=VolunteerHours,
         typed="task",
@@ -553,7 +554,7 @@ EDITORS = (
         opener=edit_in_bodies("hours"),
     ),
     Edited(
-        form_source=secretariat.ui.newsletter.tenders_block,
+        form_source=secretariat.features.newsletter.ui.tenders_block,
         tab="mail",
         kind=Tender,
         typed="title",
@@ -561,7 +562,7 @@ EDITORS = (
         opener=edit_tender,
     ),
     Edited(
-        form_source=secretariat.ui.settings.association_identity,
+        form_source=secretariat.features.association.ui.identity_settings,
         tab="home",
         kind=Association,
         typed="tagline",
@@ -569,7 +570,7 @@ EDITORS = (
         opener=edit_settings("association", Association),
     ),
     Edited(
-        form_source=secretariat.ui.settings.member_categories_and_colleges,
+        form_source=secretariat.features.members.ui.category_and_college_settings,
         tab="home",
         kind=Category,
         typed="name",
@@ -577,7 +578,7 @@ EDITORS = (
         opener=edit_settings("categories", Category),
     ),
     Edited(
-        form_source=secretariat.ui.settings.member_categories_and_colleges,
+        form_source=secretariat.features.members.ui.category_and_college_settings,
         tab="home",
         kind=College,
         typed="name",
@@ -585,7 +586,7 @@ EDITORS = (
         opener=edit_settings("categories", College),
     ),
     Edited(
-        form_source=secretariat.ui.settings.custom_fields,
+        form_source=secretariat.features.members.ui.custom_field_settings,
         tab="home",
         kind=CustomField,
         typed="name",
@@ -593,7 +594,7 @@ EDITORS = (
         opener=edit_custom_field,
     ),
     Edited(
-        form_source=secretariat.ui.settings.logo_and_signatories,
+        form_source=secretariat.features.association.ui.logo_and_signatory_settings,
         tab="home",
         kind=AssociationSignatory,
         typed="name",
@@ -722,65 +723,70 @@ def _open_ticket_types(window: MainWindow) -> None:
 # The module, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
 OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]], ...] = (
     (
-        secretariat.ui.events.registration_and_ticket_forms,
+        secretariat.features.events.ui.registration_and_ticket_forms,
         _open_ticket_types,
         {"name_0": "Dîner"},
         {"name_0": "Étudiant", "late": False},
     ),
     (
-        secretariat.ui.grants.application_and_step_forms,
+        secretariat.features.grants.ui.application_and_step_forms,
         lambda window: show_awarded_grant(window).edit_record(),
         {"funder": "État"},
         {"asked": "130000"},
     ),
     (
-        secretariat.ui.grants.application_and_step_forms,
+        secretariat.features.grants.ui.application_and_step_forms,
         rare_forms.make_grant_step_opener("decision"),
         {"due_on": "demain"},
         {"granted": "110000"},
     ),
     (
-        secretariat.ui.grants.application_and_step_forms,
+        secretariat.features.grants.ui.application_and_step_forms,
         rare_forms.make_grant_step_opener("convention"),
         {"reference": "C-1"},
         {"gap_percent": "33"},
     ),
-    (secretariat.ui.grants.application_and_step_forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
-    (secretariat.ui.grants.expense_form, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+    (secretariat.features.grants.ui.application_and_step_forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    (secretariat.features.grants.ui.expense_form, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
     (
-        secretariat.ui.grants.questionnaire_and_report_forms,
+        secretariat.features.grants.ui.questionnaire_and_report_forms,
         lambda window: open_grant_answers_form(view := show_awarded_grant(window), view.dossier),
         {"places": "Niort"},
         {"reached": "Trente élus"},
     ),
     (
-        secretariat.ui.accounting.unlock_and_accounts_dialogs,
+        secretariat.features.accounting.ui.unlock_and_accounts_dialogs,
         rare_forms.open_account_numbers,
         {"512000": "512100"},
         {"530000": "531000"},
     ),
-    (secretariat.ui.meetings.related_voters_dialog, the_limits, {"days": "33"}, {"sponsored": "9"}),
+    (secretariat.features.related_members.ui.related_voters_dialog, the_limits, {"days": "33"}, {"sponsored": "9"}),
     (
-        secretariat.ui.privacy.retention_periods,
+        secretariat.features.privacy.ui.retention_periods,
         _years,
         {list(DEFAULT_RETENTION_YEARS)[1]: "7"},
         {list(DEFAULT_RETENTION_YEARS)[2]: "8"},
     ),
-    (secretariat.ui.projects.workflow_step_forms, rare_forms.open_rapporteurs, {"first_id": 0}, {"second_id": 1}),
     (
-        secretariat.ui.projects.workflow_step_forms,
+        secretariat.features.projects.ui.workflow_step_forms,
+        rare_forms.open_rapporteurs,
+        {"first_id": 0},
+        {"second_id": 1},
+    ),
+    (
+        secretariat.features.projects.ui.workflow_step_forms,
         project_forms.FORMS[ProjectForms.open_follow_up_form],
         {"text": "Va bien"},
         {"aid": "1234", "aid_on": "hier"},
     ),
     (
-        secretariat.ui.meetings.minutes_fact_dialogs,
+        secretariat.features.meetings.ui.minutes.fact_dialogs,
         _a_fact(open_opening_dialog),
         {"room": "Salle B"},
         {"secretary": "Zoé Lenoir"},
     ),
     (
-        secretariat.ui.meetings.minutes_vote_dialogs,
+        secretariat.features.meetings.ui.minutes.vote_dialogs,
         _a_fact(_an_amendment),
         {"text": "Voté."},
         {"presented_text": "Présenté."},
@@ -844,27 +850,35 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 
 ELSEWHERE = {
-    secretariat.ui.dues.campaign_controller: "steps, nothing typed",
-    secretariat.ui.dues.due_menu: "a step, nothing typed",
-    secretariat.ui.dues.payment_batch: "a line that was just typed: refused when the payment is no longer the same",
-    secretariat.ui.dues.due_and_payment_side_forms: "an amount and why: refused when the due is no longer the same",
-    secretariat.ui.events.lifecycle_export_print_actions: "steps, nothing typed",
-    secretariat.ui.home.help_and_about_dialogs: "the version of the program",
-    secretariat.ui.mailing.outbox_actions: "one address, refused when the record is no longer the same",
-    secretariat.ui.meetings.agenda_convocation_attachment_actions: "steps, nothing typed",
-    secretariat.ui.meetings.minutes_fact_dialogs: "one note, refused when it is no longer the same",
-    secretariat.ui.settings.event_settings: (
+    secretariat.features.dues.ui.campaign_controller: "steps, nothing typed",
+    secretariat.features.dues.ui.due_menu: "a step, nothing typed",
+    secretariat.features.dues.ui.payment_batch: (
+        "a line that was just typed: refused when the payment is no longer the same"
+    ),
+    secretariat.features.dues.ui.due_and_payment_side_forms: (
+        "an amount and why: refused when the due is no longer the same"
+    ),
+    secretariat.features.events.ui.lifecycle_export_print_actions: "steps, nothing typed",
+    secretariat.ui.shell.help_and_about_dialogs: "the version of the program",
+    secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
+    secretariat.features.meetings.ui.agenda_convocation_attachment_actions: "steps, nothing typed",
+    secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",
+    secretariat.features.events.ui.event_settings: (
         "test_recurrence.py: cards like the categories, but a kind may have no row yet"
     ),
-    secretariat.ui.members.note_and_attachment_actions: "one number, refused when the contact is no longer the same",
-    secretariat.ui.notes.task_and_note_dialogs: (
+    secretariat.features.member_directory.ui.note_and_attachment_actions: (
+        "one number, refused when the contact is no longer the same"
+    ),
+    secretariat.features.tasks.ui.shared.task_and_note_dialogs: (
         "a note or a task, refused when it is no longer the same: test_notes.py"
     ),
-    secretariat.ui.members.contact_transfer_death_dialogs: (
+    secretariat.features.member_directory.ui.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),
-    secretariat.ui.privacy.gdpr_request_dialog: "one line of the register, refused when it is no longer the same",
-    secretariat.ui.live_meeting.proxies_view: "steps, nothing typed",
+    secretariat.features.privacy.ui.gdpr_request_dialog: (
+        "one line of the register, refused when it is no longer the same"
+    ),
+    secretariat.features.meetings.ui.live_meeting.proxies_view: "steps, nothing typed",
 }
 
 
@@ -873,7 +887,7 @@ SENDS_VERSION = rf"\b{VERSION}=|\*\*{build_identity_kwargs.__name__}\("
 
 
 def test_every_editor_is_walked() -> None:
-    files = find_modules(SENDS_VERSION, secretariat.ui)
+    files = find_modules(SENDS_VERSION, UI)
     assert files == {case.form_source for case in EDITORS} | ELSEWHERE.keys() | (
         files & {case[0] for case in OVERTAKEN}
     )
@@ -916,12 +930,12 @@ BLIND = {
     RepeatOccasions,
     RecordSignatures,
     RecordExternalConvocation,
-    (secretariat.ui.notes.note_composer, SaveTask),
-    (secretariat.ui.meetings.election_setup_dialog, SaveCandidate),
-    (secretariat.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
-    (secretariat.ui.live_meeting.new_resolution_editor, SaveResolution),
-    (secretariat.ui.members.filter_criteria_dialog, SaveList),
-    (secretariat.ui.privacy.gdpr_request_dialog, SaveDataRequest),
+    (secretariat.features.tasks.ui.shared.note_composer, SaveTask),
+    (secretariat.features.meetings.ui.election_setup_dialog, SaveCandidate),
+    (secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
+    (secretariat.features.meetings.ui.live_meeting.new_resolution_editor, SaveResolution),
+    (secretariat.features.member_directory.ui.filter_criteria_dialog, SaveList),
+    (secretariat.features.privacy.ui.gdpr_request_dialog, SaveDataRequest),
     # A step, judged by what stands then.
     AdmitMembers,
     CallDues,
@@ -942,14 +956,14 @@ BLIND = {
     AcceptAgendaSuggestions,
     ImportOnlineVotes,
     UnlockAccounts,
-    (secretariat.ui.members.status_and_headcount_dialogs, ChangeState),
-    (secretariat.ui.committees.main_view, EndMandate),
-    (secretariat.ui.mailing.template_list, SetTemplate),
+    (secretariat.features.member_directory.ui.status_and_headcount_dialogs, ChangeState),
+    (secretariat.features.committees.ui.main_view, EndMandate),
+    (secretariat.features.mail.ui.template_list, SetTemplate),
     # Says it under another name.
     RecordTicketPayment,
     RecordPayment,
     SaveHalfDay,
-    (secretariat.ui.live_meeting.vote_actions, RecordCounts),
+    (secretariat.features.meetings.ui.live_meeting.vote_actions, RecordCounts),
     # Sends only what was typed or chosen.
     AnswerQuestion,
     BulkChange,
@@ -963,15 +977,15 @@ BLIND = {
     SetHourRate,
     SetStatute,
     LinkScaleResolution,
-    (secretariat.ui.newsletter.block_editor, SetBlock),
-    (secretariat.ui.meetings.minutes_fact_actions, WriteResolution),
+    (secretariat.features.newsletter.ui.block_editor, SetBlock),
+    (secretariat.features.meetings.ui.minutes.fact_actions, WriteResolution),
     # One fact of a sitting, told whole: the last to tell it is believed.
     CorrectEarlierRound,
     CorrectMovement,
     CorrectPause,
     CorrectVote,
-    (secretariat.ui.meetings.minutes_vote_count_corrections, RecordRound),
-    (secretariat.ui.live_meeting.election_view, RecordRound),
+    (secretariat.features.meetings.ui.minutes.vote_count_corrections, RecordRound),
+    (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
     # Records nothing.
     ParticipantFile,
     SimulateScale,
@@ -985,7 +999,7 @@ def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
         guards[name] = rf"\b{name}="
     commands = find_commands()
     blind: set[object] = set()
-    for module in find_modules(name_pattern(*commands), secretariat.ui):
+    for module in find_modules(name_pattern(*commands), UI):
         for command in find_imported(module, *commands):
             patterns = [guards[field.name] for field in fields(command) if field.name in guards]
             calls = [ast.unparse(call.node) for call in list_calls(module) if call.target is command]

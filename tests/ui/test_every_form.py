@@ -22,35 +22,36 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+import secretariat.features.bank.ui.split_editor
+import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
+import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
-import secretariat.ui.bank.split_editor
-import secretariat.ui.events.registration_and_ticket_forms
-import secretariat.ui.meetings.sign_approve_erratum_dialogs
-import secretariat.ui.members.contact_transfer_death_dialogs
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
-from secretariat.ui.accounting.period_field import PeriodField
-from secretariat.ui.bank.statement_and_balance_pane import AccountPane
-from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
-from secretariat.ui.dues.payment_batch_optional_fields import OtherMemberLine
-from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary
-from secretariat.ui.dues.payment_entry_panel import PaymentPanel
-from secretariat.ui.dues.scale_bracket_editor import BracketRow
-from secretariat.ui.home.new_association_steps import FileLocationStep, IdentityStep, YearStep
-from secretariat.ui.home.new_association_wizard import NewAssociationWizard
-from secretariat.ui.mailing.account_dialog import MailAccountDialog
-from secretariat.ui.mailing.eml_drafts_folder_picker import DraftsFolderForm
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.print_extract_decisions_ballots import ExtractDialog
-from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
-from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
-from secretariat.ui.projects.workflow_step_forms import ProjectForms
-from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
-from secretariat.ui.settings.user_name_language_and_theme import WorkstationSection
+from secretariat.features.accounting.ui.period_field import PeriodField
+from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
+from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
+from secretariat.features.dues.ui.payment_batch_optional_fields import OtherMemberLine
+from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
+from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.dues.ui.scale_bracket_editor import BracketRow
+from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.eml_drafts_folder_picker import DraftsFolderForm
+from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
+from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
+from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.new_association_steps import FileLocationStep, IdentityStep, YearStep
+from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.discovery import (
+    UI,
     find_calls,
     find_subclasses,
     list_calls,
@@ -85,7 +86,7 @@ ELSEWHERE = {
 }
 MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
-    secretariat.ui.bank.split_editor._ShareEditor: "test_bank.py: shares, with a double click",
+    secretariat.features.bank.ui.split_editor._ShareEditor: "test_bank.py: shares, with a double click",
     BracketRow: "sent with the form of the scale",
     PaymentPanel: "in the form of that file",
     OtherMemberLine: "sent with the row of the pile",
@@ -281,14 +282,12 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(
 
 
 def test_every_form_is_walked() -> None:
-    builders = {call.caller for call in find_calls(FormWidget, secretariat.ui)} | find_subclasses(
-        FormWidget, secretariat.ui
-    )
+    builders = {call.caller for call in find_calls(FormWidget, UI)} | find_subclasses(FormWidget, UI)
     assert (
         builders
         == {form_source for openers in ALL_OPENERS.values() for form_source, _opener in openers} | ELSEWHERE.keys()
     )
-    with_money = {call.caller for call in find_calls(MoneyEdit, secretariat.ui)}
+    with_money = {call.caller for call in find_calls(MoneyEdit, UI)}
     assert with_money - builders == MONEY_ELSEWHERE.keys()
     assert any(money_fields(tab) for tab in ALL_OPENERS)
 

@@ -8,12 +8,12 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.settings.dialog import open_settings
+from secretariat.core.routes import DuesRoute, LiveMeetingRoute
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import open_settings
 from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle

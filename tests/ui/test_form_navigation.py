@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QScrollArea, QWidget
 from shiboken6 import isValid
 
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.record_editor import RecordEditor
 from tests.helpers.ui.every_form import OPENERS

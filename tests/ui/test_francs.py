@@ -14,11 +14,11 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
-from secretariat.dues.commands import (
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     CreditInvoice,
     IssueInvoices,
@@ -27,14 +27,14 @@ from secretariat.dues.commands import (
     SaveScale,
     SimulateScale,
 )
-from secretariat.dues.documents import build_payment_instructions
-from secretariat.dues.documents.scale_handout import build_scale_handout
-from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.documents import build_payment_instructions
+from secretariat.features.dues.documents.scale_handout import build_scale_handout
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
 from secretariat.pdf.letterhead_document_with_tables import write_table_document
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.accounting_sample import files_in, read_worksheet_rows

@@ -6,7 +6,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.ui.double_click_guard import allow_rapid_clicks
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 

@@ -25,17 +25,18 @@ from PySide6.QtWidgets import (
 )
 from sqlalchemy import String, Text
 
+import secretariat.features.mail.ui.composer.email_body_viewer
 import secretariat.ui
-import secretariat.ui.mailing.composer_email_body_viewer
-import secretariat.ui.main_window_menus
+import secretariat.ui.shell.main_window_menus
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Record
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button
 from tests.helpers.discovery import (
+    UI,
     find_modules,
 )
 from tests.helpers.ui.screens import SCREENS, ensure_bank_statement
@@ -188,12 +189,12 @@ def test_an_ampersand_in_a_name_is_a_letter() -> None:
 
 def test_every_menu_shows_names_as_they_are() -> None:
     """Only the menu bar marks keys."""
-    assert find_modules(r"\bQMenu\(", secretariat.ui) == {secretariat.ui.main_window_menus}
+    assert find_modules(r"\bQMenu\(", UI) == {secretariat.ui.shell.main_window_menus}
 
 
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     """What is painted makes its own tooltips, where the pointer of a walk does not come."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
-    assert find_modules(markup, secretariat.ui) == {secretariat.ui.mailing.composer_email_body_viewer}, (
+    assert find_modules(markup, UI) == {secretariat.features.mail.ui.composer.email_body_viewer}, (
         "which reads its own marks of bold"
     )

@@ -4,25 +4,24 @@ from __future__ import annotations
 
 import subprocess
 import sys
-from pathlib import Path
 
 from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget, QWidgetItem
 from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
-from secretariat import ui
-from secretariat.ui.live_meeting.resolution_card import ResolutionCard
+from secretariat.features.meetings.ui.live_meeting.resolution_card import ResolutionCard
 from secretariat.ui.widgets.basic_controls import show_added_widgets
+from tests.helpers.discovery import UI, find_modules
 
 # Each round leaves wrappers of freed layout items behind, so that the next allocations reuse their addresses.
 REFRESH_AMONG_STALE_WRAPPERS = """
 import os
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel, QVBoxLayout, QWidget
-from secretariat.meetings.rows import AgendaRow
-from secretariat.meetings.rules import Ballot
-from secretariat.ui.meetings.agenda_list_card import AgendaList
+from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.agenda_list_card import AgendaList
 
 application = QApplication([])
 agenda, host = AgendaList(), QWidget()
@@ -81,5 +80,4 @@ def test_a_resolution_card_drops_the_wrapper_of_the_link_that_it_moves(qtbot: Qt
 
 
 def test_no_screen_wraps_layout_items_with_item_at() -> None:
-    sources = Path(ui.__file__).parent.rglob("*.py")
-    assert [source for source in sources if ".itemAt" in source.read_text(encoding="utf-8")] == []
+    assert not find_modules(r"\.itemAt", UI)

@@ -22,7 +22,7 @@ from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog, BugReporter
-from secretariat.ui.qt_translations import install_translator
+from secretariat.ui.shell.qt_translations import install_translator
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar

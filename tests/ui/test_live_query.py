@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.db.change_feed import Changes
-from secretariat.members.commands import SaveCategory, SaveCollege
+from secretariat.features.members.commands import SaveCategory, SaveCollege
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

@@ -11,11 +11,12 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 import secretariat.ui
 import secretariat.ui.widgets.autocomplete
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.discovery import (
+    UI,
     find_modules,
 )
 from tests.helpers.ui import screens_steps
@@ -81,7 +82,7 @@ def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, sche
 def test_every_completion_looks_the_same() -> None:
     """WINDOW-14: those of names had no edge."""
     making = re.compile(r"\bQCompleter\(|\(QCompleter\)")
-    assert find_modules(making, secretariat.ui) == {secretariat.ui.widgets.autocomplete}
+    assert find_modules(making, UI) == {secretariat.ui.widgets.autocomplete}
 
 
 def test_the_header_says_the_whole_year_of_a_short_name(opened: MainWindow) -> None:
@@ -112,4 +113,4 @@ def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: Ma
 
 def test_every_hour_is_that_of_the_association() -> None:
     """WINDOW-14: « Enregistré à 3 h 28 » beside « 4 h 28 », where the computer keeps another time."""
-    assert not find_modules(r"\.astimezone\(\)", secretariat.ui)
+    assert not find_modules(r"\.astimezone\(\)", UI)

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.association.models import Association
-from secretariat.meetings.models import Meeting
-from secretariat.members.queries import load_contacts
-from secretariat.overview.routes import MeetingRoute, OfficerDetailsRoute, SendConvocationRoute
-from secretariat.ui.main_window import MainWindow
+from secretariat.core.routes import MeetingRoute, OfficerDetailsRoute, SendConvocationRoute
+from secretariat.features.association.models import Association
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.members.queries import load_contacts
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import assembly, get_app, show
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -13,16 +13,16 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
-from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.meetings.rules import Ballot
-from secretariat.members.commands import SaveCollege
-from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
-from secretariat.ui.main_window import MainWindow
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.evoting.ui.dialog_launcher import open_evoting_dialog
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.notice_and_progress_overlay import MARGIN, find_free_rect
-from secretariat.ui.settings.dialog import open_settings
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.basic_controls import KeyCap
 from tests.helpers.ui import screens_steps
 from tests.helpers.ui.screens import show

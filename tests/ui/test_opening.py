@@ -14,26 +14,27 @@ from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
-import secretariat.ui.window_navigation
+import secretariat.ui.shell.window_navigation
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
-from secretariat.association.commands import CreateAssociation, SetTemplate
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.workstation_settings import Settings, load_settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import WrongPasswordError
-from secretariat.members.commands import SaveCollege
+from secretariat.features.association.commands import CreateAssociation, SetTemplate
+from secretariat.features.association.ui.identity_settings import IdentitySection
+from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.home.missing_database_recovery import report_missing_file
-from secretariat.ui.home.new_association_wizard import NewAssociationWizard
-from secretariat.ui.home.unsafe_database_location_banner import UnsafeLocationBanner
-from secretariat.ui.home.welcome_page import WelcomePage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.association_identity import IdentitySection
-from secretariat.ui.settings.dialog import open_settings
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.missing_database_recovery import report_missing_file
+from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.settings.dialog import open_settings
+from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
+from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
+    UI,
     attribute_name,
     find_modules,
 )
@@ -58,7 +59,7 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
     imported: list[Path | None] = []
     monkeypatch.setattr(window.context, "ask_open", lambda *_args: members_file)
     monkeypatch.setattr(
-        "secretariat.ui.home.new_association_wizard.ask_new_association",
+        "secretariat.ui.shell.new_association_wizard.ask_new_association",
         lambda *_args: (home / "amis.secretariat", create_association),
     )
     monkeypatch.setattr(window, "import_members", imported.append)
@@ -82,7 +83,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
 def test_giving_up_the_assistant_leaves_the_welcome_page(
     window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("secretariat.ui.home.new_association_wizard.ask_new_association", lambda *_args: None)
+    monkeypatch.setattr("secretariat.ui.shell.new_association_wizard.ask_new_association", lambda *_args: None)
     window.opening.open_or_import(members_file)
     settle(window)
     assert window.context.app is None
@@ -93,7 +94,7 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
 ) -> None:
     asked: list[object] = []
     monkeypatch.setattr(
-        "secretariat.ui.home.new_association_wizard.ask_new_association", lambda *given: asked.append(given)
+        "secretariat.ui.shell.new_association_wizard.ask_new_association", lambda *given: asked.append(given)
     )
     picture = home / "logo.png"
     picture.write_bytes(b"\x89PNG")
@@ -210,7 +211,7 @@ def test_what_the_assistant_has_warned_of_is_not_said_again(
     folder = home / "OneDrive - Amis"
     folder.mkdir()
     monkeypatch.setattr(
-        "secretariat.ui.home.new_association_wizard.ask_new_association",
+        "secretariat.ui.shell.new_association_wizard.ask_new_association",
         lambda *_args: (folder / "amis.secretariat", create_association),
     )
     window.create_association()
@@ -277,7 +278,7 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
 
     monkeypatch.setattr(window.opening, "open_with", open_with)
     monkeypatch.setattr("secretariat.ui.dialogs.confirmation_and_password.ask_password", answer)
-    monkeypatch.setattr("secretariat.ui.association_opener.save_password", lambda *given: kept.append(given))
+    monkeypatch.setattr("secretariat.ui.shell.association_opener.save_password", lambda *given: kept.append(given))
     window.open_target(address)
     settle(window)
     assert kept == [(address, "secret")]
@@ -385,7 +386,7 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
 def test_an_association_is_left_in_one_way() -> None:
     """Whoever lets go of it by himself forgets the e-mails that leave, or what is typed."""
     closing = rf"\.{attribute_name(lambda: UiContext.app)} = None"
-    assert find_modules(closing, secretariat.ui) == {secretariat.ui.window_navigation}
+    assert find_modules(closing, UI) == {secretariat.ui.shell.window_navigation}
 
 
 def test_no_e_mail_leaves_from_an_association_that_was_left(
@@ -415,7 +416,9 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
-    monkeypatch.setattr("secretariat.ui.home.unsafe_database_location_banner.get_default_database_folder", lambda: home)
+    monkeypatch.setattr(
+        "secretariat.ui.shell.unsafe_database_location_banner.get_default_database_folder", lambda: home
+    )
     file, backup, notices = home / "demo.secretariat", opened.context.opened.backup_manager.create_backup(), []
     before = backup.path.read_bytes()
     opened.close_association()
@@ -454,7 +457,7 @@ def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
     opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area = QRect(0, 0, 911, 472)
-    monkeypatch.setattr("secretariat.ui.window_geometry.work_areas", lambda: [area])
+    monkeypatch.setattr("secretariat.ui.shell.window_geometry.work_areas", lambda: [area])
     opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(opened)
     (look,) = opened.looks

@@ -13,22 +13,22 @@ import zxingcpp
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
-from secretariat.association.rules.signed_qr_codes import build_card_code
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.rules import CommitteeKind, MandateFunction
 from secretariat.core.clock import FixedClock
-from secretariat.events.commands import CreateEvent, RegisterParticipant
-from secretariat.events.rules import RegistrationState
-from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
-from secretariat.meetings.rules import AttendanceStatus
-from secretariat.members.commands import AddContact, NewContact
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.ui.page import EventsPage
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
-from secretariat.ui.events.page import EventsPage
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
 from tests.helpers.pdf.pdf_samples import render_grey_page, texts
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare

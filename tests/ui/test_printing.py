@@ -19,8 +19,8 @@ from secretariat.pdf import page_rasterizer
 from secretariat.pdf.writer import PdfWriter
 from secretariat.ui import pdf_preview_and_printing, save_file
 from secretariat.ui.context import Notice
-from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pdf_preview_and_printing import PrintPreview, open_pdf, print_pdf, show_pdf
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import preview_shown, settle
 

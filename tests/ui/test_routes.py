@@ -8,11 +8,8 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog
 
-from secretariat.dues.commands import IssueInvoices
-from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.members.rules import Channel
-from secretariat.overview import routes
-from secretariat.overview.routes import (
+from secretariat.core import routes
+from secretariat.core.routes import (
     DecisionsRoute,
     MeetingRoute,
     MeetingStep,
@@ -21,8 +18,11 @@ from secretariat.overview.routes import (
     Route,
     WindowRoute,
 )
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.page_registry import get_page_spec_for_route
+from secretariat.features.dues.commands import IssueInvoices
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.members.rules import Channel
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.page_registry import get_page_spec_for_route
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
 
@@ -84,12 +84,12 @@ def test_every_place_is_answered_by_its_page() -> None:
     """A place that no page names in its « match » would show its page, and nothing else."""
     import inspect
 
-    from secretariat.ui import main_window_dialog_and_theme_actions as dialog_and_theme_actions
-    from secretariat.ui.dues.page import DuesPage
-    from secretariat.ui.events.page import EventsPage
-    from secretariat.ui.mailing.page import MailPage
-    from secretariat.ui.meetings.page import MeetingsPage
-    from secretariat.ui.members.page import MembersPage
+    from secretariat.features.dues.ui.page import DuesPage
+    from secretariat.features.events.ui.page import EventsPage
+    from secretariat.features.mail.ui.page import MailPage
+    from secretariat.features.meetings.ui.page import MeetingsPage
+    from secretariat.features.member_directory.ui.page import MembersPage
+    from secretariat.ui.shell import main_window_dialog_and_theme_actions as dialog_and_theme_actions
 
     answers = {
         routes.MembersRoute: MembersPage,

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.ui.widgets.filtered_list_card import FilteredListCard
+from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.table_column import TableColumn
 
 STATES = st.tuples(st.sampled_from(("ana", "bob", "nab")), st.booleans())

@@ -15,19 +15,19 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.commands import SetStatute
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import EndMandate
 from secretariat.core.workstation_settings import Settings
-from secretariat.dues.commands import RecordPayment
-from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands import CreateEvent
-from secretariat.grants.commands import SaveGrant
-from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.members.commands import EditMember, SaveCategory
-from secretariat.members.rules import Channel
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import EndMandate
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.grants.commands import SaveGrant
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.members.commands import EditMember, SaveCategory
+from secretariat.features.members.rules import Channel
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.ui.forms import close_dialogs
 from tests.helpers.ui.mail_page import write_to

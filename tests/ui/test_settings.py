@@ -16,27 +16,33 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.rules import PARAMETERS, MeetingKind, ParameterType, StatuteParameterSpec, Statutes
 from secretariat.core.i18n import _ as _label
 from secretariat.core.i18n import set_language
 from secretariat.db.errors import UndoConflictError
-from secretariat.meetings.documents.sample_convocation import build_sample_convocation_values
-from secretariat.meetings.text.letter_templates import MERGE_FIELDS
-from secretariat.members.commands import EditMember, SaveCollege
-from secretariat.overview.rows import MembershipCounts
-from secretariat.ui.home.delete_demo import delete_demonstration
-from secretariat.ui.home.welcome_page import WelcomePage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard, StatutesSection
-from secretariat.ui.settings.association_identity import IdentitySection
-from secretariat.ui.settings.backups import BackupsSection
-from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog, open_settings
-from secretariat.ui.settings.editable_card_base import RecordEditCard
-from secretariat.ui.settings.logo_and_signatories import SignatoriesSection
-from secretariat.ui.settings.member_categories_and_colleges import CategoriesSection, MemberCategoryCard
-from secretariat.ui.settings.statute_explanations import explain_statute_rule, has_explanation
-from secretariat.ui.settings.undo_history import HistorySection
-from secretariat.ui.settings.user_name_language_and_theme import WorkstationSection
+from secretariat.features.association.rules import (
+    PARAMETERS,
+    MeetingKind,
+    ParameterType,
+    StatuteParameterSpec,
+    Statutes,
+)
+from secretariat.features.association.ui.identity_settings import IdentitySection
+from secretariat.features.association.ui.logo_and_signatory_settings import SignatoriesSection
+from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
+from secretariat.features.meetings.text.letter_templates import MERGE_FIELDS
+from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard, StatutesSection
+from secretariat.features.meetings.ui.statutes.rule_explanations import explain_statute_rule, has_explanation
+from secretariat.features.member_directory.rows import MembershipCounts
+from secretariat.features.members.commands import EditMember, SaveCollege
+from secretariat.features.members.ui.category_and_college_settings import CategoriesSection, MemberCategoryCard
+from secretariat.ui.kit.settings_card import RecordEditCard
+from secretariat.ui.shell.delete_demo import delete_demonstration
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.backups import BackupsSection
+from secretariat.ui.shell.settings.dialog import SECTIONS, SettingsDialog, open_settings
+from secretariat.ui.shell.settings.undo_history import HistorySection
+from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
+from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 

@@ -14,10 +14,10 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
-from secretariat.ui import app as start
-from secretariat.ui.home.welcome_page import WelcomePage
-from secretariat.ui.loading_page import LoadingPage
-from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shell import app as start
+from secretariat.ui.shell.loading_page import LoadingPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.ui.windows import settle
 
 
@@ -101,7 +101,7 @@ def test_a_password_in_an_address_is_not_shown() -> None:
 _DROPPED = """
 import threading
 from PySide6.QtCore import QTimer
-from secretariat.ui.app import make_application
+from secretariat.ui.shell.app import make_application
 from secretariat.ui.background_jobs import JobRunner
 
 class Dropped:

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.ui.mailing.composer import MailComposerPage
-from secretariat.ui.main_window import MainWindow
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import re
 import sys
-from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QPalette
 from PySide6.QtWidgets import QApplication, QComboBox, QLabel, QLineEdit, QPlainTextEdit, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
-import secretariat.ui
 from secretariat.core.resources import resource_path
 from secretariat.ui import icons
 from secretariat.ui.design_tokens_and_stylesheet import compute_contrast_ratio, high_contrast, load_design_tokens
@@ -19,6 +17,7 @@ from secretariat.ui.theme import Theme, set_prop, with_tabular_figures
 from secretariat.ui.widgets.basic_controls import IconTile, ThemedIcon, button, icon_button
 from secretariat.ui.widgets.layout_containers import EmptyState
 from tests.helpers.discovery import (
+    UI,
     name_pattern,
     read_sources,
 )
@@ -90,12 +89,11 @@ def test_both_themes_name_the_same_colours() -> None:
 
 
 def test_no_colour_is_written_outside_the_tokens() -> None:
-    package = Path(secretariat.ui.__file__).parent
-    sources = [*package.rglob("*.py"), resource_path("theme", "style.qss")]
+    sources = {**read_sources(UI), "style.qss": resource_path("theme", "style.qss").read_text(encoding="utf-8")}
     offenders = [
-        f"{file.name}: {hit}"
-        for file in sources
-        for hit in re.findall(r"#[0-9A-Fa-f]{6}\b", file.read_text(encoding="utf-8"))
+        f"{name}: {hit}"
+        for name, source in sources.items()
+        for hit in re.findall(r"#[0-9A-Fa-f]{6}\b", source)
         if hit != "#000000"
     ]
     assert not offenders
@@ -104,7 +102,7 @@ def test_no_colour_is_written_outside_the_tokens() -> None:
 def test_every_icon_asked_for_is_there() -> None:
     takers = name_pattern(icon_button, icons.icon_pixmap, ThemedIcon, IconTile, EmptyState)
     asked = re.compile(rf'(?:icon(?:_name)?=|{takers}\(|{name_pattern(icons.set_icon)}\(\w+, )\s*"([a-z]+)"')
-    names = {name for source in read_sources(secretariat.ui).values() for name in asked.findall(source)}
+    names = {name for source in read_sources(UI).values() for name in asked.findall(source)}
     drawn = {file.stem for file in resource_path("icons").glob("*.svg")}
     assert "check" in names
     assert not names - drawn

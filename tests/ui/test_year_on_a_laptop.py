@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
-from secretariat.overview.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
-from secretariat.ui.grants.grant_detail_cards import GrantDossierCard
-from secretariat.ui.main_window import MainWindow
+from secretariat.core.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
+from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from tests.helpers.ui.windows import settle, until

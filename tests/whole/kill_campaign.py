@@ -8,7 +8,7 @@ from datetime import date
 from secretariat.application import Application
 from secretariat.core.progress import Progress
 from secretariat.db.store import Store
-from secretariat.dues.commands import CallDues
+from secretariat.features.dues.commands import CallDues
 
 
 def main(file: str) -> None:

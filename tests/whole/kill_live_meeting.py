@@ -20,9 +20,9 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, TakeNote
-from secretariat.meetings.voting.commands import RecordNamedVotes
-from secretariat.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, TakeNote
+from secretariat.features.meetings.voting.commands import RecordNamedVotes
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
 
 MAX_LIFETIME = 0.25  # of a child, in seconds
 

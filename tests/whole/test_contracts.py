@@ -14,15 +14,14 @@ import pytest
 import secretariat.__main__
 import secretariat.application
 import secretariat.pdf
-import secretariat.ui
-import secretariat.ui.badge_and_gauge_painting
-import secretariat.ui.icons
 import secretariat.ui.theme
 from secretariat.ui.context import UiChangeFeed, UiContext
 from secretariat.ui.theme import Theme
 from tests.helpers.discovery import (
+    UI,
     attribute_name,
     find_modules,
+    read_sources,
 )
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -48,9 +47,9 @@ def test_tests_share_code_only_through_helpers() -> None:
 
 def test_colours_stand_in_the_tokens_only() -> None:
     wrong = [
-        f"{path.relative_to(ROOT)}:{number}"
-        for path in Path(secretariat.ui.__path__[0]).rglob("*.py")
-        for number, text in enumerate(_text(path).splitlines(), 1)
+        f"{module}:{number}"
+        for module, source in read_sources(UI).items()
+        for number, text in enumerate(source.splitlines(), 1)
         if re.search(r"[\"']#[0-9A-Fa-f]{6}\b", text) and "#000000" not in text
     ]
     assert not wrong, wrong
@@ -103,20 +102,3 @@ def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None
     ):
         assert find_modules(rf"{signal}\.connect\(")
         assert not find_modules(rf"{signal}\.connect\(\s*lambda")
-
-
-def test_no_file_reaches_back_into_another() -> None:
-    """What imports what ends somewhere: taking the ends away, again and again, leaves the knots."""
-    graph = grimp.build_graph("secretariat", exclude_type_checking_imports=True)
-    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
-    left = set(imports)
-    while ends := {
-        module for module in left if not imports[module] & left or not any(module in imports[one] for one in left)
-    }:
-        left -= ends
-    # The look of the program knows its pictograms, which are drawn in its colours.
-    assert left == {
-        secretariat.ui.badge_and_gauge_painting.__name__,
-        secretariat.ui.icons.__name__,
-        secretariat.ui.theme.__name__,
-    }

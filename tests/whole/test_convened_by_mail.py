@@ -11,17 +11,17 @@ from pathlib import Path
 import keyring
 import pytest
 
-from secretariat.application.mail_sender import MailSender
 from secretariat.bootstrap import open_association
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.sender import MailSender
+from secretariat.features.meetings.rows import ConvocationProgress
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.members.rules import Channel
 from secretariat.formats.eml_writer import to_ascii_address
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.mailing.rows import Addressee
-from secretariat.meetings.rows import ConvocationProgress
-from secretariat.meetings.rules import MeetingState
-from secretariat.members.rules import Channel
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, MailServer, mail_server
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.mail_sample import account

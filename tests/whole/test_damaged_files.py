@@ -12,11 +12,11 @@ import pytest
 
 from secretariat.__main__ import main
 from secretariat.application import Application
-from secretariat.association.commands import SetTemplate
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import SecretariatError
 from secretariat.db.backup import make_backup
 from secretariat.db.store import Store
+from secretariat.features.association.commands import SetTemplate
 from tests.helpers.stress_rounds import long_timeout, rounds
 
 DAYS = rounds(20, 400)

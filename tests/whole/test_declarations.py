@@ -13,8 +13,8 @@ import secretariat.application  # noqa: F401 (declares every table)
 from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.members.importing.importable_fields import FIELDS
-from secretariat.ui.main_window_menus import ACTIONS
+from secretariat.features.members.importing.importable_fields import FIELDS
+from secretariat.ui.shell.main_window_menus import ACTIONS
 from tests.helpers.discovery import (
     find_calls,
     parse_module,

@@ -16,8 +16,8 @@ from secretariat.application import Application
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
-from secretariat.dues.models import Due
-from secretariat.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from tests.helpers.revisions import create_at_revision
 
 BEFORE = "0016"

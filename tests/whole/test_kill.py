@@ -17,10 +17,10 @@ from sqlalchemy import func, select
 from secretariat.application import Application
 from secretariat.db.change_journal import counter
 from secretariat.db.store import Store
-from secretariat.dues.commands import SaveScale
-from secretariat.dues.models import Campaign, Due
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.members.models import Category, Membership, Party
+from secretariat.features.dues.commands import SaveScale
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.models import Category, Membership, Party
 
 pytestmark = pytest.mark.slow
 

@@ -10,8 +10,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
-from secretariat.association.commands import CreateAssociation
 from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import WriterProcess
 

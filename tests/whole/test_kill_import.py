@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
 from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.tables import dump_tables

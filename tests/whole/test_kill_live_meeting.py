@@ -14,9 +14,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import SystemClock
 from secretariat.db.store import Store
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.rules.enums import VoteProcedure
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from tests.helpers.services.board_sample import prepare_board
 
 pytestmark = pytest.mark.slow

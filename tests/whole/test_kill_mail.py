@@ -12,12 +12,12 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.mail_sender import MailSender
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.db.store import Store
-from secretariat.mailing.accounts import MailAccount
-from secretariat.mailing.rules import MessageState
+from secretariat.features.mail.accounts import MailAccount
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.sender import MailSender
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, SmtpBehaviour, mail_server
 from tests.helpers.services.mail_sample import (
     account,

@@ -11,9 +11,9 @@ from time import monotonic
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import SetTemplate
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.store import Store
+from secretariat.features.association.commands import SetTemplate
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import PROCESSES
 

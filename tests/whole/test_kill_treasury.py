@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from secretariat.accounting.commands import UnlockAccounts
-from secretariat.accounting.models import AccountantExport
-from secretariat.accounting.rows import AccountingDocumentKind
 from secretariat.application import Application
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.store import Store
-from secretariat.dues.commands import RecordPayment
-from secretariat.dues.rules import PaymentMethod
+from secretariat.features.accounting.commands import UnlockAccounts
+from secretariat.features.accounting.models import AccountantExport
+from secretariat.features.accounting.rows import AccountingDocumentKind
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement

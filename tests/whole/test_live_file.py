@@ -12,12 +12,6 @@ from pathlib import Path
 
 import pytest
 
-import secretariat.accounting.documents
-import secretariat.accounting.service
-import secretariat.application.mail_resend_guard
-import secretariat.application.mobile_checkin.web_page
-import secretariat.association.default_letter_texts
-import secretariat.charters.signatory_export
 import secretariat.core.catalogues
 import secretariat.core.i18n
 import secretariat.core.lock_preserving_file_reads
@@ -32,41 +26,45 @@ import secretariat.db.backup_restore
 import secretariat.db.checksum
 import secretariat.db.engines_and_file_checks
 import secretariat.db.verified_copy
-import secretariat.dues.service.letters
+import secretariat.features.accounting.documents
+import secretariat.features.accounting.service
+import secretariat.features.association.default_letter_texts
+import secretariat.features.charters.signatory_export
+import secretariat.features.charters.ui.menu_actions
+import secretariat.features.dues.service.letters
+import secretariat.features.evoting.ui.export_import_dialog
+import secretariat.features.grants.service.dossier_files_and_answers
+import secretariat.features.grants.ui.attachments
+import secretariat.features.mail.resend_guard
+import secretariat.features.mail.ui.composer.sending
+import secretariat.features.mail.ui.shared.sent_message_dialog
+import secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log
+import secretariat.features.meetings.minute_book.service.generate_official_documents
+import secretariat.features.meetings.ui.agenda_convocation_attachment_actions
+import secretariat.features.meetings.voting.voter_list_export
+import secretariat.features.member_directory.ui.note_and_attachment_actions
+import secretariat.features.mobile_checkin.web_page
+import secretariat.features.privacy.service.answer_access_request
+import secretariat.features.search.rules.query_parser
+import secretariat.features.search.ui.open_document
 import secretariat.formats.eml_writer
 import secretariat.formats.icalendar_writer
 import secretariat.formats.table_writer
 import secretariat.formats.vcards
 import secretariat.formats.workbook_writer
-import secretariat.grants.service.dossier_files_and_answers
-import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
-import secretariat.meetings.minute_book.service.generate_official_documents
-import secretariat.meetings.voting.voter_list_export
 import secretariat.pdf.atomic_file_output
 import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.xmp_and_embedded_files
-import secretariat.privacy.service.answer_access_request
-import secretariat.search.rules.query_parser
 import secretariat.selftest
-import secretariat.ui.charters.menu_actions
 import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
-import secretariat.ui.evoting.export_import_dialog
 import secretariat.ui.form_drafts
-import secretariat.ui.grants.attachments
-import secretariat.ui.home.help_and_about_dialogs
-import secretariat.ui.home.unsafe_database_location_banner
 import secretariat.ui.icons
-import secretariat.ui.mailing.composer_sending
-import secretariat.ui.mailing.sent_message_dialog
-import secretariat.ui.meetings.agenda_convocation_attachment_actions
-import secretariat.ui.members.note_and_attachment_actions
 import secretariat.ui.pdf_preview_and_printing
-import secretariat.ui.search.open_document
+import secretariat.ui.shell.help_and_about_dialogs
+import secretariat.ui.shell.unsafe_database_location_banner
 import secretariat.ui.theme
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.association.models import Association
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
 from secretariat.core.lock_preserving_file_reads import check_not_database, is_database, read_user_file
@@ -76,9 +74,11 @@ from secretariat.db.engines_and_file_checks import check_database_file, passes_i
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.demo.build import remove_old_demo
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.models import Association
+from secretariat.features.mail.ui.composer.preview_rendering import read_mail_attachment
+from secretariat.features.members.models import Category
 from secretariat.formats.table_reader import read_table
-from secretariat.members.models import Category
-from secretariat.ui.mailing.composer_preview_rendering import read_mail_attachment
 from tests.helpers.discovery import (
     read_sources,
 )
@@ -86,8 +86,8 @@ from tests.helpers.external_reader import count_entries_externally, holds_file_l
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
-    secretariat.application.mail_resend_guard: "the numbers of what left this seat, in its own folder",
-    secretariat.association.default_letter_texts: "the texts of the program",
+    secretariat.features.mail.resend_guard: "the numbers of what left this seat, in its own folder",
+    secretariat.features.association.default_letter_texts: "the texts of the program",
     secretariat.core.sandbox: "the lines between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
     secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
@@ -97,45 +97,45 @@ OPENERS = {
     secretariat.core.logging_setup: "the logs of the seat",
     secretariat.core.unsafe_locations: "the list of file systems",
     secretariat.core.workstation_settings: "the settings of the seat",
-    secretariat.accounting.documents: "workbooks that were just written",
-    secretariat.accounting.service: "a new file, made by replacing",
+    secretariat.features.accounting.documents: "workbooks that were just written",
+    secretariat.features.accounting.service: "a new file, made by replacing",
     secretariat.pdf.merge_and_sanitize: "letters that were just printed",
     secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
     secretariat.pdf.atomic_file_output: "a new file, made by replacing",
-    secretariat.dues.service.letters: "a paper that was sent, written anew",
+    secretariat.features.dues.service.letters: "a paper that was sent, written anew",
     secretariat.formats.icalendar_writer: "a new file, made by replacing",
     secretariat.formats.eml_writer: "a new file, made by replacing",
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.meetings.minute_book.queries.workstation_fingerprint_log: "what the seat remembers of fingerprints",
-    secretariat.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
-    secretariat.charters.signatory_export: "a new file, made by replacing",
-    secretariat.privacy.service.answer_access_request: "a new file, made by replacing",
-    secretariat.search.rules.query_parser: "the synonyms of the program",
+    secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log: "the fingerprint log",
+    secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
+    secretariat.features.charters.signatory_export: "a new file, made by replacing",
+    secretariat.features.privacy.service.answer_access_request: "a new file, made by replacing",
+    secretariat.features.search.rules.query_parser: "the synonyms of the program",
     secretariat.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",
     secretariat.db.verified_copy: "a file that does not exist yet",
-    secretariat.application.mobile_checkin.web_page: "the page of the door, and the colours of the program",
+    secretariat.features.mobile_checkin.web_page: "the page of the door, and the colours of the program",
     secretariat.db.engines_and_file_checks: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
-    secretariat.grants.service.dossier_files_and_answers: "a new file, made by replacing",
-    secretariat.meetings.voting.voter_list_export: "a new file of voters, put in its place when it is whole",
+    secretariat.features.grants.service.dossier_files_and_answers: "a new file, made by replacing",
+    secretariat.features.meetings.voting.voter_list_export: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
-    secretariat.ui.home.help_and_about_dialogs: "the help of the program, and the licences",
-    secretariat.ui.home.unsafe_database_location_banner: "the drafts of the seat",
+    secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
+    secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",
     secretariat.ui.icons: "the icons of the program",
-    secretariat.ui.mailing.composer_sending: "letters that were just written",
-    secretariat.ui.mailing.sent_message_dialog: "a file that went with a message",
-    secretariat.ui.meetings.agenda_convocation_attachment_actions: "a new copy of a document",
-    secretariat.ui.members.note_and_attachment_actions: "a new copy of a file of a record",
-    secretariat.ui.evoting.export_import_dialog: "a new copy of a file of votes",
-    secretariat.ui.charters.menu_actions: "a new copy of a proof or a document",
+    secretariat.features.mail.ui.composer.sending: "letters that were just written",
+    secretariat.features.mail.ui.shared.sent_message_dialog: "a file that went with a message",
+    secretariat.features.meetings.ui.agenda_convocation_attachment_actions: "a new copy of a document",
+    secretariat.features.member_directory.ui.note_and_attachment_actions: "a new copy of a file of a record",
+    secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
+    secretariat.features.charters.ui.menu_actions: "a new copy of a proof or a document",
     secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
-    secretariat.ui.search.open_document: "a new copy of a document",
+    secretariat.features.search.ui.open_document: "a new copy of a document",
     secretariat.ui.design_tokens_and_stylesheet: "the colours and the style of the program",
-    secretariat.ui.grants.attachments: "a new copy of a paper of a subsidy",
+    secretariat.features.grants.ui.attachments: "a new copy of a paper of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
 READING = {"read_bytes", "read_text", "write_bytes", "write_text"}

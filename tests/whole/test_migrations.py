@@ -14,9 +14,6 @@ from alembic.migration import MigrationContext
 from alembic.script import ScriptDirectory
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.models import Committee
-from secretariat.committees.rules import CommitteeKind
 from secretariat.db.change_journal import RowChange
 from secretariat.db.errors import WrongFileError
 from secretariat.db.migrate import get_head_revision, get_migrations_folder, list_revisions, needs_migration
@@ -24,11 +21,14 @@ from secretariat.db.model_base import Base, Record
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
-from secretariat.mailing.models import Mailing, Message
-from secretariat.mailing.rules import MessageState
-from secretariat.meetings.models import Meeting
-from secretariat.members.models import Party
-from secretariat.members.rules import Channel, PartyKind
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Channel, PartyKind
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.whole.migrations import _insert
 

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
-from secretariat.meetings.rules import MinutesState
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.meetings.rules import MinutesState
 from tests.helpers.revisions import create_at_revision
 
 _MEETING = """

@@ -17,14 +17,14 @@ import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 from secretariat.application import Application
-from secretariat.application.mobile_checkin import MobileCheckInServer
-from secretariat.association.commands import CreateAssociation
 from secretariat.core.clock import FixedClock
-from secretariat.events.commands import BulkEvent, BulkRegistration
-from secretariat.events.rules import RegistrationState
-from secretariat.events.service.registration_and_check_in import ParticipantAlreadyPresentError
-from secretariat.formats.local_web_server import HttpResponse
-from secretariat.pdf.event_name_badges import write_badges
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.events.commands import BulkEvent, BulkRegistration
+from secretariat.features.events.pdf.name_badges import write_badges
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.service.registration_and_check_in import ParticipantAlreadyPresentError
+from secretariat.features.mobile_checkin.server import MobileCheckInServer
+from secretariat.net.local_web_server import HttpResponse
 from tests.helpers import browser
 from tests.helpers.browser import Browser
 from tests.helpers.pdf.pdf_samples import render_grey_page

@@ -8,23 +8,23 @@ from importlib import import_module
 
 import pytest
 
-import secretariat.cli.bank
-import secretariat.cli.dues_scales_and_headcounts
-import secretariat.cli.member_lists_and_filters
 import secretariat.core.text_normalization
-import secretariat.events.rules.participant_import.table_parser
+import secretariat.features.bank.cli.statements
+import secretariat.features.dues.cli.scales_and_headcounts
+import secretariat.features.events.rules.participant_import.table_parser
+import secretariat.features.meetings.voting.rules.evoting.voter_matching
+import secretariat.features.member_directory.cli.lists_and_filters
+import secretariat.features.member_directory.ui.import_column_mapping
+import secretariat.features.members.importing.apply_import
+import secretariat.features.members.importing.member_builder
+import secretariat.features.members.mutations.bulk_insert
+import secretariat.features.members.mutations.edit_member
+import secretariat.features.members.service.bulk_change
+import secretariat.features.members.service.categories_and_colleges
+import secretariat.features.members.service.custom_fields
+import secretariat.features.members.service.saved_lists
+import secretariat.features.newsletter.service
 import secretariat.formats.workbook_writer
-import secretariat.meetings.voting.rules.evoting.voter_matching
-import secretariat.members.importing.apply_import
-import secretariat.members.importing.member_builder
-import secretariat.members.mutations.bulk_insert
-import secretariat.members.mutations.edit_member
-import secretariat.members.service.bulk_change
-import secretariat.members.service.categories_and_colleges
-import secretariat.members.service.custom_fields
-import secretariat.members.service.saved_lists
-import secretariat.newsletter.service
-import secretariat.ui.members.import_column_mapping
 from secretariat.core.text_normalization import (
     NamesakeGroups,
     collapse_spaces,
@@ -34,9 +34,9 @@ from secretariat.core.text_normalization import (
     normalize,
     split_words,
 )
-from secretariat.meetings.live_meeting.rules import MeetingOfficers
-from secretariat.notes.rules import find_colleague
-from secretariat.ui.live_meeting.officer_name_completion import complete_name
+from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
+from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_name
+from secretariat.features.tasks.rules import find_colleague
 from tests.helpers.discovery import (
     read_sources,
 )
@@ -52,22 +52,22 @@ ON_THE_SPOT = re.compile(
 ALLOWED = {
     secretariat.core.text_normalization: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
-    secretariat.cli.bank: 1,
-    secretariat.cli.member_lists_and_filters: 1,
-    secretariat.cli.dues_scales_and_headcounts: 2,
-    secretariat.events.rules.participant_import.table_parser: 1,
+    secretariat.features.bank.cli.statements: 1,
+    secretariat.features.member_directory.cli.lists_and_filters: 1,
+    secretariat.features.dues.cli.scales_and_headcounts: 2,
+    secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_writer: 1,
-    secretariat.members.mutations.edit_member: 1,
-    secretariat.members.mutations.bulk_insert: 2,
-    secretariat.members.service.bulk_change: 3,
-    secretariat.members.service.categories_and_colleges: 1,
-    secretariat.members.service.saved_lists: 1,
-    secretariat.members.service.custom_fields: 2,
-    secretariat.members.importing.apply_import: 1,
-    secretariat.newsletter.service: 1,
-    secretariat.ui.members.import_column_mapping: 1,
-    secretariat.members.importing.member_builder: 1,  # words that stand in the place of a name
-    secretariat.meetings.voting.rules.evoting.voter_matching: 1,  # ballots need an exact name, else the user is asked
+    secretariat.features.members.mutations.edit_member: 1,
+    secretariat.features.members.mutations.bulk_insert: 2,
+    secretariat.features.members.service.bulk_change: 3,
+    secretariat.features.members.service.categories_and_colleges: 1,
+    secretariat.features.members.service.saved_lists: 1,
+    secretariat.features.members.service.custom_fields: 2,
+    secretariat.features.members.importing.apply_import: 1,
+    secretariat.features.newsletter.service: 1,
+    secretariat.features.member_directory.ui.import_column_mapping: 1,
+    secretariat.features.members.importing.member_builder: 1,  # words that stand in the place of a name
+    secretariat.features.meetings.voting.rules.evoting.voter_matching: 1,  # an exact name, or the user is asked
 }
 
 

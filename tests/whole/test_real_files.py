@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
 from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
 pytestmark = pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")

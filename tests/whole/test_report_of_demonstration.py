@@ -14,12 +14,12 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.committees.models import Committee, Mandate
-from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.reports.rows import ReportDetail
-from secretariat.reports.rules import FigureUnit, ReportCard
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.reports.rows import ReportDetail
+from secretariat.features.reports.rules import FigureUnit, ReportCard
 
 _VIEWS = """
 WITH stay AS (SELECT * FROM membership WHERE state NOT IN ('candidate', 'prospect')),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QGuiApplication, QIntValidator, QKeyEvent
 
-from secretariat.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT
 from secretariat.ui.widgets.count_and_money_fields import SelectOnFocusEdit
 
 FRENCH_TOP_ROW = "&é\"'(-è_çà"

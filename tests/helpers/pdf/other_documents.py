@@ -5,8 +5,8 @@ from __future__ import annotations
 import io
 from dataclasses import replace
 
+from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent, write_minutes
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
-from secretariat.pdf.minutes import Attendee, AttendeeGroup, MinutesContent, write_minutes
 from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.pdf_samples import HEAD

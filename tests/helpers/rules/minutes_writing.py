@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date, time
 
-from secretariat.association.rules import MeetingKind
-from secretariat.meetings.minutes.rules.meeting_facts import (
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     HeldProxiesFact,
     ItemFact,
@@ -13,10 +13,10 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
     QuorumFact,
     ResolutionFact,
 )
-from secretariat.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
-from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.members.rules import Channel
+from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.members.rules import Channel
 
 WOMAN, MAN = build_formatted_name("Hélène Fournier", "Madame"), build_formatted_name("Karim Khelifi", "Monsieur")
 

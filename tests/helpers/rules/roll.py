@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.meetings.rules import (
-    Voter,
-)
+from secretariat.features.meetings.rules import Voter
 
 DAY = date(2027, 6, 17)
 

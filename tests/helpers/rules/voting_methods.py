@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.resolution_question_types import (
-    PROPOSAL_LETTERS,
-    build_grade_key,
-)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, build_grade_key
 
 
 def versions(*votes: int, **others: int) -> VoteTally:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from secretariat.accounting.rows import ClosingIssueKind
-from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
-from secretariat.dues.rules import PaymentMethod
+from secretariat.features.accounting.rows import ClosingIssueKind
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.dues.rules import PaymentMethod
 from tests.helpers.services.accounting_sample import (
     YEAR,
     pay,

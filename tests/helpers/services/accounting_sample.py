@@ -12,15 +12,15 @@ from zoneinfo import ZoneInfo
 
 from python_calamine import CalamineWorkbook
 
-from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
-from secretariat.association.models import Association
-from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.match_kinds_and_categories import MatchKind
-from secretariat.bank.rules.match_proposal_types import BankLineShare
 from secretariat.core.clock import FixedClock
-from secretariat.dues.commands import RecordPayment
-from secretariat.members.models import Party
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.association.models import Association
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import import_into_account
 
 YEAR, NEXT_YEAR = (

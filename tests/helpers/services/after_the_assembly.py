@@ -5,15 +5,15 @@ from __future__ import annotations
 from datetime import date, datetime, time
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import store_attachment
-from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.minutes.commands import RecordExternalConvocation
-from secretariat.meetings.models import Annex
-from secretariat.meetings.rules import Ballot
-from secretariat.members.rules import Channel
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.models import Annex
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.members.rules import Channel
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import PARIS
 from tests.helpers.services.meetings_sample import prepare

@@ -7,14 +7,14 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.rules import CommitteeKind, MandateFunction
-from secretariat.dues.commands import CallDues, RecordPayment, SaveScale
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.members.commands import NewContact, NewMemberData, SaveCategory
-from secretariat.members.rules import Channel, ContactRoleKind
+from secretariat.features.association.commands import CreateAssociation, SaveSignatory, SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
+from secretariat.features.members.rules import Channel, ContactRoleKind
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 

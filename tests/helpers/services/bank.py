@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.bank.rows import BankImportResult
+from secretariat.features.bank.rows import BankImportResult
 
 HEADERS = "Date;Libellé;Débit;Crédit;Solde\n"
 APRIL = HEADERS + "02/04/2026;VIR ORME;;100,00;2753,78\n27/04/2026;VIR SORBIER;;50,00;2803,78\n"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from decimal import Decimal
 
 from secretariat.application import Application
-from secretariat.bank.commands import MatchLine
-from secretariat.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rows import ReconciliationLineRow
 
 BRUME = "03/05/2027;VIR SEPA RECU ATELIER BRUME COT-2027-0001;;600,00"
 CAILLOU = "04/05/2027;VIR INST CAILLOU ET FILS COT 2027 0002;;300,00"

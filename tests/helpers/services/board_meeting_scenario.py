@@ -6,10 +6,10 @@ from datetime import datetime
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
-from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
+from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.setup_cache import cached_setup
 

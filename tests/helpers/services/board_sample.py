@@ -6,15 +6,15 @@ from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation, SetStatute
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.rules import CommitteeKind, MandateFunction
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.members.models import Party
-from secretariat.members.rules import PartyKind
+from secretariat.features.association.commands import CreateAssociation, SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import PartyKind
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 

@@ -6,10 +6,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.charters.commands import (
-    SaveCharter,
-    SaveSignature,
-)
+from secretariat.features.charters.commands import SaveCharter, SaveSignature
 
 FIRST, SECOND, TODAY = date(2026, 1, 10), date(2027, 1, 15), date(2027, 6, 1)
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.committees.commands import SaveCommittee
-from secretariat.committees.rules import CommitteeKind
 from secretariat.core.text_normalization import normalize, sort_name
-from secretariat.members.models import Party
-from secretariat.members.rules import PartyKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import PartyKind
 from tests.helpers.statutes import record_usual_statutes
 
 

@@ -9,11 +9,11 @@ from pathlib import Path
 import pypdfium2
 
 from secretariat.application import Application
-from secretariat.association.commands import SetStatute
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.rules import CommitteeKind
-from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from tests.helpers.services.meetings_sample import (
     MeetingSample,
     convoke,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, time
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
-from secretariat.meetings.commands import SaveMeeting
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
 
 
 def board(app: Application, held_on: date) -> int:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import Any
 
-from secretariat.dues.commands import RecordPayment
-from secretariat.dues.rules import PaymentMethod
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
 from tests.helpers.services.payers import TODAY
 
 

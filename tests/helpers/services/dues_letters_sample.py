@@ -8,17 +8,17 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.association.commands import SaveSignatory, UpdateAssociation
-from secretariat.association.rules import Territory
-from secretariat.dues.commands import RecordPayment, SaveScale
-from secretariat.dues.rules.reminder_schedule import REMINDER
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.mailing.models import Mailing, Message
-from secretariat.mailing.rows import Addressee
-from secretariat.mailing.rules import MessageState
-from secretariat.members.commands import AddMember, NewContact
-from secretariat.members.rules import Channel, ContactRoleKind, PartyKind
+from secretariat.features.association.commands import SaveSignatory, UpdateAssociation
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.commands import RecordPayment, SaveScale
+from secretariat.features.dues.rules.reminder_schedule import REMINDER
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.commands import AddMember, NewContact
+from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.dues_sample import COMPANIES, SCHOOLS, build_brackets, build_dues_call, prepare

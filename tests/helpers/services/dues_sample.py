@@ -6,14 +6,14 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.application import Application
-from secretariat.association.models import Association
 from secretariat.core.text_normalization import normalize, sort_name
-from secretariat.dues.commands import CallDues, SaveScale
-from secretariat.dues.rules import Prorata
-from secretariat.dues.rules.reminder_schedule import ReminderHoldReason
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.members.models import Category, Headcount, Membership, Party
-from secretariat.members.rules import State
+from secretariat.features.association.models import Association
+from secretariat.features.dues.commands import CallDues, SaveScale
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.models import Category, Headcount, Membership, Party
+from secretariat.features.members.rules import State
 from tests.helpers.setup_cache import cached_setup
 
 COMPANIES, HONORARY, SCHOOLS = 1, 2, 3

@@ -7,11 +7,11 @@ from datetime import date
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.dues.models import Due
-from secretariat.members.commands import AddMember, EditMember, NewContact
-from secretariat.members.models import Headcount
-from secretariat.members.rules import ContactRoleKind
-from secretariat.merge.commands import MergeRecords
+from secretariat.features.dues.models import Due
+from secretariat.features.members.commands import AddMember, EditMember, NewContact
+from secretariat.features.members.models import Headcount
+from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.services import meetings_sample
 from tests.helpers.setup_cache import cached_setup
 

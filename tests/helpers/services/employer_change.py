@@ -8,17 +8,17 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.models import Mandate
-from secretariat.committees.rules import CommitteeKind
-from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands import CreateEvent, RegisterParticipant
-from secretariat.events.models import RegistrationPayment
-from secretariat.members.commands import AddContact, NewContact
-from secretariat.members.rules import ContactRoleKind
-from secretariat.merge.commands import ChangeFirm
-from secretariat.notes.models import Task
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.models import RegistrationPayment
+from secretariat.features.members.commands import AddContact, NewContact
+from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.merge.commands import ChangeFirm
+from secretariat.features.tasks.models import Task
 from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.setup_cache import cached_setup
 

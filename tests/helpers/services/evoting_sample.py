@@ -9,22 +9,22 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
-from secretariat.formats import evoting_results_reader as reader
-from secretariat.formats.table_types import Row, VoteFile, VoteFileQuestion
-from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.voting.commands import ImportOnlineVotes, SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.evoting.import_preview import (
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.voting.commands import ImportOnlineVotes, SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.evoting.import_preview import (
     VoteImportOptions,
     VoteImportPreview,
     preview_vote_import,
 )
-from secretariat.members.models import Category
-from secretariat.members.queries import load_contacts
+from secretariat.features.members.models import Category
+from secretariat.features.members.queries import load_contacts
+from secretariat.formats import evoting_results_reader as reader
+from secretariat.formats.table_types import Row, VoteFile, VoteFileQuestion
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.setup_cache import cached_setup

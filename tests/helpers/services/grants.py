@@ -7,11 +7,8 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.grants.commands import (
-    RecordGrantDecision,
-    SaveGrant,
-)
-from secretariat.grants.rows import GrantRow
+from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant
+from secretariat.features.grants.rows import GrantRow
 
 NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
 

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.members.importing.rows import ImportReport, LineStatus
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.members.importing.rows import ImportReport, LineStatus
 
 Rows = Sequence[Sequence[str]]
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.association.commands import UpdateAssociation
-from secretariat.association.rules import Territory
-from secretariat.dues.commands import IssueInvoices
-from secretariat.dues.rows import DueRow
-from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.commands import IssueInvoices
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rules.invoice_tax import Taxation
 
 SIRET = "75143787200029"
 

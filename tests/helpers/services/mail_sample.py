@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from secretariat.application import Application
-from secretariat.association.models import Association
 from secretariat.core.text_normalization import sort_name
-from secretariat.mailing.accounts import Encryption, MailAccount
-from secretariat.mailing.commands import QueueMailing
-from secretariat.mailing.rows import MailAttachment, MessageRow, OutgoingMessage
-from secretariat.members.models import Party
-from secretariat.members.rules import Channel
+from secretariat.features.association.models import Association
+from secretariat.features.mail.accounts import Encryption, MailAccount
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Channel
 from tests.helpers.mail_server import USER, MailServer
 
 

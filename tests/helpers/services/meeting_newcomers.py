@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.application import Application
-from secretariat.members.commands import AddMember
+from secretariat.features.members.commands import AddMember
 from tests.helpers.services.meetings_sample import HONORARY
 
 

@@ -9,14 +9,14 @@ from decimal import Decimal
 from pathlib import Path
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute
-from secretariat.association.rules import MeetingKind
-from secretariat.dues.commands import CallDues, RecordPayment, SaveScale
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.members.commands import AddMember, NewContact
-from secretariat.members.models import Category
-from secretariat.members.rules import Channel, ContactRoleKind, State
+from secretariat.features.association.commands import CreateAssociation, SaveSignatory, SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.members.commands import AddMember, NewContact
+from secretariat.features.members.models import Category
+from secretariat.features.members.rules import Channel, ContactRoleKind, State
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 

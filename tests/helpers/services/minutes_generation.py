@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.commands import RecordPresence
-from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.meetings.live_meeting.commands import TakeNote
-from secretariat.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.live_meeting.commands import TakeNote
+from secretariat.features.meetings.rules import AttendanceStatus
 from tests.helpers.services.board_meeting_scenario import play
 from tests.helpers.services.board_sample import at
 from tests.helpers.setup_cache import cached_setup

@@ -9,7 +9,7 @@ from typing import Any
 from urllib.parse import urlsplit
 from uuid import uuid4
 
-from secretariat.application.mobile_checkin import MobileCheckInServer
+from secretariat.features.mobile_checkin.server import MobileCheckInServer
 
 PHONE = uuid4().hex
 

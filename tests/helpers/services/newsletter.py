@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, time
 
 from secretariat.application import Application
-from secretariat.events.commands import CreateEvent
-from secretariat.newsletter.commands import SaveTender
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.newsletter.commands import SaveTender
 from tests.helpers.services.newsletter_sample import SAFETY
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.members.commands import AddMember, NewConsent, NewContact
-from secretariat.members.models import Category
-from secretariat.members.rules import Channel, ContactRoleKind, Purpose, State
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.members.commands import AddMember, NewConsent, NewContact
+from secretariat.features.members.models import Category
+from secretariat.features.members.rules import Channel, ContactRoleKind, Purpose, State
 from tests.helpers.setup_cache import cached_setup
 
 WOMAN, MAN, PAPER, CANDIDATE = "Abeille Data", "Écume & Fils", "Orme Conseil", "Sorbier Web"

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.dues.rows import DueRow
+from secretariat.features.dues.rows import DueRow
 
 TODAY, KEPT_UNTIL = date(2027, 6, 1), date(2027, 6, 30)
 JULY = datetime(2027, 7, 5, 9, tzinfo=ZoneInfo("Europe/Paris"))

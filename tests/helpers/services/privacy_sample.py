@@ -21,17 +21,17 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import store_attachment
 from secretariat.db.model_base import Base
-from secretariat.dues.commands import SaveScale
-from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.events.commands import RegisterParticipant
-from secretariat.events.models import Event
-from secretariat.mailing.models import MessageFile
-from secretariat.mailing.rules import MessageState
-from secretariat.members.commands import AddConsent, AddContact, AddMember, ChangeState, EditMember, NewContact
-from secretariat.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
-from secretariat.notes.commands import AddNote, SaveTask
-from secretariat.notes.models import PartyFile
-from secretariat.privacy.rows import DataSubjectRow
+from secretariat.features.dues.commands import SaveScale
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.models import Event
+from secretariat.features.mail.models import MessageFile
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.commands import AddConsent, AddContact, AddMember, ChangeState, EditMember, NewContact
+from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.privacy.rows import DataSubjectRow
+from secretariat.features.tasks.commands import AddNote, SaveTask
+from secretariat.features.tasks.models import PartyFile
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import add_invoicing_details, statement
 from tests.helpers.services.bank_sample import accept_first_proposals

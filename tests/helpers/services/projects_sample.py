@@ -10,26 +10,26 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind
-from secretariat.committees.commands import SaveCommittee, SaveMandate
-from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
-from secretariat.members.commands import SaveCategory
-from secretariat.projects.commands import (
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.voting.commands import RecordCounts
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
+from secretariat.features.members.commands import SaveCategory
+from secretariat.features.projects.commands import (
     NameRapporteurs,
     SaveProject,
     SaveReviewScores,
     ScheduleProjectReview,
     WriteOpinion,
 )
-from secretariat.projects.rows import OpinionRow
-from secretariat.projects.rules import Opinion
+from secretariat.features.projects.rows import OpinionRow
+from secretariat.features.projects.rules import Opinion
 from tests.helpers.services.board_sample import NAMES, PARIS, WOMEN
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.voting_sample import set_rule

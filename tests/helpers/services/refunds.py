@@ -6,11 +6,9 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.application import Application
-from secretariat.dues.commands import (
-    RefundCredit,
-)
+from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.dues.commands import RefundCredit
 from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.dues_sample import prepare_with_dues
 

@@ -8,16 +8,16 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.dues.commands import RecordPayment
-from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
-from secretariat.events.rows import RegistrationRow
-from secretariat.events.rules.participant_import import planned_action_labels
-from secretariat.events.rules.participant_import.column_detection import detect_participant_columns
-from secretariat.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.events.rules.participant_import.plan_types import ParticipantImportPlan
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rules.participant_import import planned_action_labels
+from secretariat.features.events.rules.participant_import.column_detection import detect_participant_columns
+from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.rules import PartyKind
 from secretariat.formats.table_reader import read_table
-from secretariat.members.models import Contact, Party
-from secretariat.members.rules import PartyKind
 from tests.helpers.services.dues_sample import add_member, prepare_with_dues
 from tests.helpers.services.events import draft
 from tests.helpers.setup_cache import cached_setup

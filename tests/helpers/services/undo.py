@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.members.models import Category
+from secretariat.features.members.models import Category
 
 
 def add_category(app: Application, name: str) -> int:

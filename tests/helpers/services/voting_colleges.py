@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import timedelta
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.members.models import College, Membership
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.voting.commands import RecordCounts
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.models import College, Membership
 from tests.helpers.services.meetings_sample import HELD_ON, prepare
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.setup_cache import cached_setup

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.committees.commands import SaveCommittee
-from secretariat.committees.rules import CommitteeKind
-from secretariat.meetings.voting.commands import RecordRound, SaveCandidate, SaveElection
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate, SaveElection
 from tests.helpers.services.voting_sample import VotingSample
 
 

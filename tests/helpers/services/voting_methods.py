@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.enums import VotingMethod
-from secretariat.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
-from secretariat.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.commands import RecordCounts
+from secretariat.features.meetings.voting.rules.enums import VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.services.voting_sample import VotingSample, board_in_session
 
 VERSIONS = VoteQuestion(

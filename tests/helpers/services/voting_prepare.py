@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from tests.helpers.services.meetings_sample import HELD_ON
 
 

@@ -16,24 +16,24 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation, SaveSignatory
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
+from secretariat.core.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
-from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.members.commands import NewContact, NewMemberData, SaveCategory
-from secretariat.members.rules import Channel, ContactRoleKind, PartyKind
-from secretariat.overview.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
-from secretariat.ui.app import make_window
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.mailing import composer_sending
-from secretariat.ui.mailing.composer import MailComposerPage
-from secretariat.ui.main_window import POLL_INTERVAL_MS, MainWindow
-from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
-from secretariat.ui.statutes.fill_in_blanks_editor import BlankField
+from secretariat.features.association.commands import CreateAssociation, SaveSignatory
+from secretariat.features.mail.ui.composer import sending as composer_sending
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
+from secretariat.features.meetings.ui.statutes.fill_in_blanks_editor import BlankField
+from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
+from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
+from secretariat.ui.shell.app import make_window
+from secretariat.ui.shell.main_window import POLL_INTERVAL_MS, MainWindow
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.minute_book import sealed_pdf

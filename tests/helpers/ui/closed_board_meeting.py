@@ -9,10 +9,10 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.meetings.commands import SaveMinutes
+from secretariat.features.meetings.commands import SaveMinutes
+from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at

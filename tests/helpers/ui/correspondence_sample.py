@@ -14,11 +14,11 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import Reason
 from secretariat.core.progress import Progress
-from secretariat.mailing.correspondence import Correspondence
-from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
-from secretariat.mailing.text.merge_fields import add_common_fields
-from secretariat.mailing.text.template_engine import TemplateType
-from secretariat.members.rules import Channel
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.members.rules import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs
 

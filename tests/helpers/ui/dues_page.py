@@ -13,13 +13,10 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.routes import DuesRoute, Route
 from secretariat.db.store import Store
-from secretariat.overview.routes import (
-    DuesRoute,
-    Route,
-)
+from secretariat.features.dues.ui.page import DuesPage
 from secretariat.ui.context import UiContext, make_context
-from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.theme import Theme
 from tests.helpers.services.dues_sample import prepare_with_dues
 

@@ -12,13 +12,13 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.events.commands import BulkEvent, BulkRegistration, CreateEvent
-from secretariat.events.rules import EventKind, EventState
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.events.commands import BulkEvent, BulkRegistration, CreateEvent
+from secretariat.features.events.rules import EventKind, EventState
+from secretariat.features.events.ui.page import EventsPage
 from secretariat.ui.context import UiContext, make_context
-from secretariat.ui.events.page import EventsPage
 from secretariat.ui.theme import Theme
 
 PARIS = ZoneInfo("Europe/Paris")

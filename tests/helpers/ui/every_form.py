@@ -16,21 +16,12 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+import secretariat.features.bank.ui.split_editor
+import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
+import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
-import secretariat.ui.bank.split_editor
-import secretariat.ui.events.registration_and_ticket_forms
-import secretariat.ui.meetings.sign_approve_erratum_dialogs
-import secretariat.ui.members.contact_transfer_death_dialogs
-from secretariat.association.rules import MeetingKind
-from secretariat.mailing.rules import MessageState
-from secretariat.meetings.live_meeting.commands import OpenLiveMeeting
-from secretariat.meetings.models import Meeting
-from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.rules import enums as question_enums
-from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
-from secretariat.members.rules import Channel, State
-from secretariat.overview.routes import (
+from secretariat.core.routes import (
     AccountingRoute,
     DataRequestsRoute,
     DuesRoute,
@@ -43,74 +34,85 @@ from secretariat.overview.routes import (
     PersonalDataRoute,
     RelatedVotersRoute,
 )
-from secretariat.overview.rows import MemberRow
-from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_unlock_dialog
-from secretariat.ui.charters.charter_and_signature_forms import (
+from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_unlock_dialog
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.charters.ui.charter_and_signature_forms import (
     build_approach_form,
     build_signature_form,
     open_charter_dialog,
 )
-from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
-from secretariat.ui.committees.hours_suggestions_and_rate import RateEditor
-from secretariat.ui.committees.person_field import CommitteePersonField
-from secretariat.ui.committees.volunteer_hours_page import HoursEditor
-from secretariat.ui.dues.due_and_payment_side_forms import (
+from secretariat.features.committees.ui.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.features.committees.ui.hours_suggestions_and_rate import RateEditor
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.volunteer_hours_page import HoursEditor
+from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_debtor_note_form,
     build_instalments_form,
 )
-from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
-from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_form
-from secretariat.ui.dues.member_search_field import PayerEdit
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.payment_entry_panel import PaymentPanel
-from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
-from secretariat.ui.dues.scale_editor import ScaleView
-from secretariat.ui.events.editor import EventForm
-from secretariat.ui.events.half_day_attendance_dialog import open_half_day_form
-from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form, open_ticket_types_form
-from secretariat.ui.grants.application_and_step_forms import open_grant_form, open_grant_step_form
-from secretariat.ui.grants.expense_form import open_expense_form
-from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form
-from secretariat.ui.live_meeting.new_resolution_editor import NewResolutionEditor
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
-from secretariat.ui.mailing.page import MailPage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.decision_follow_up_forms import DecisionEditor
-from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.meetings.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingForm
-from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
-from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
-from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
-from secretariat.ui.meetings.resolution_editor import ResolutionEditor
-from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
-from secretariat.ui.meetings.voting_method_form import VotingMethodEditor
-from secretariat.ui.members import status_and_headcount_dialogs
-from secretariat.ui.members.admission_dialog import AdmissionDialog
-from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
-from secretariat.ui.members.code_and_picker_fields import MemberPickerField
-from secretariat.ui.members.consent_history_and_dialog import open_consent_dialog
-from secretariat.ui.members.contact_dialog import open_contact_dialog
-from secretariat.ui.members.contact_transfer_death_dialogs import open_death_dialog, open_employer_change_dialog
-from secretariat.ui.members.editor_form import MemberForm
-from secretariat.ui.members.filter_criteria_dialog import open_saved_list_dialog
-from secretariat.ui.members.status_and_headcount_dialogs import open_headcount_dialog
-from secretariat.ui.newsletter.tenders_block import TenderForm
-from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog, open_task_dialog
-from secretariat.ui.notes.task_list import open_task_editor
-from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
-from secretariat.ui.press.edit_forms import (
-    build_coverage_form,
-    build_press_contact_form,
-    open_release_dialog,
+from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
+from secretariat.features.dues.ui.issue_send_cancel_invoices import build_invoice_form
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
+from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.events.ui.editor import EventForm
+from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
+from secretariat.features.events.ui.registration_and_ticket_forms import (
+    open_ticket_payment_form,
+    open_ticket_types_form,
 )
-from secretariat.ui.privacy.gdpr_request_dialog import open_data_request_dialog
-from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
-from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
-from secretariat.ui.settings.dialog import open_settings
-from secretariat.ui.settings.editable_card_base import RecordEditCard
-from secretariat.ui.settings.section_base import FormSection
+from secretariat.features.grants.ui.application_and_step_forms import open_grant_form, open_grant_step_form
+from secretariat.features.grants.ui.expense_form import open_expense_form
+from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.ui.decision_follow_up_forms import DecisionEditor
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingForm
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
+from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
+from secretariat.features.meetings.ui.voting_method_form import VotingMethodEditor
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rules import enums as question_enums
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui import status_and_headcount_dialogs
+from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
+from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
+    open_death_dialog,
+    open_employer_change_dialog,
+)
+from secretariat.features.member_directory.ui.editor_form import MemberForm
+from secretariat.features.member_directory.ui.filter_criteria_dialog import open_saved_list_dialog
+from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_headcount_dialog
+from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
+from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
+from secretariat.features.newsletter.ui.tenders_block import TenderForm
+from secretariat.features.objectives.ui.objective_and_action_forms import edit_action, edit_objective
+from secretariat.features.press.ui.edit_forms import build_coverage_form, build_press_contact_form, open_release_dialog
+from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
+from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
+from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_note_dialog, open_task_dialog
+from secretariat.features.tasks.ui.shared.task_list import open_task_editor
+from secretariat.ui.kit.settings_card import RecordEditCard
+from secretariat.ui.kit.settings_section import FormSection
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
@@ -409,10 +411,15 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_note_dialog, a_note),
     ],
     "members, lives": [
-        (secretariat.ui.members.contact_transfer_death_dialogs._show_employer_change_dialog, a_change_of_firm),
+        (
+            secretariat.features.member_directory.ui.contact_transfer_death_dialogs._show_employer_change_dialog,
+            a_change_of_firm,
+        ),
         (open_saved_list_dialog, a_list),
     ],
-    "members, death": [(secretariat.ui.members.contact_transfer_death_dialogs._show_death_dialog, a_death)],
+    "members, death": [
+        (secretariat.features.member_directory.ui.contact_transfer_death_dialogs._show_death_dialog, a_death)
+    ],
     "dues": [
         (PaymentPanel._build_form, lambda window: window.current_page().debts.enter_payment()),
     ],
@@ -437,7 +444,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "events, half-day": [(open_half_day_form, open_first_half_day)],
     "events, places": [
         (
-            secretariat.ui.events.registration_and_ticket_forms._RegistrationForm,
+            secretariat.features.events.ui.registration_and_ticket_forms._RegistrationForm,
             registration_forms.open_registration_correction,
         ),
         (open_ticket_payment_form, registration_forms.open_ticket_payment),
@@ -474,15 +481,15 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (
-            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.SIGNED)),
         ),
         (
-            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.APPROVED)),
         ),
         (
-            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-02", lambda course: course.add_erratum()),
         ),
     ],

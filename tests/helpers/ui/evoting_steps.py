@@ -10,7 +10,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.ui.evoting.export_import_dialog import EvotingDialog
+from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 
 Settle = Callable[[], object]
 NO_MODIFIER = Qt.KeyboardModifier.NoModifier

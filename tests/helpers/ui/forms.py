@@ -7,13 +7,13 @@ from typing import Any
 
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
-from secretariat.overview.routes import ChartersRoute, PressRoute
-from secretariat.ui.charters.page import ChartersPage
-from secretariat.ui.committees.main_view import CommitteesView
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.members.page import MembersPage
-from secretariat.ui.press.page import PressPage
+from secretariat.core.routes import ChartersRoute, PressRoute
+from secretariat.features.charters.ui.page import ChartersPage
+from secretariat.features.committees.ui.main_view import CommitteesView
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.features.press.ui.page import PressPage
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.overview.routes import GrantsRoute
-from secretariat.ui.grants.view import GrantsView
-from secretariat.ui.main_window import MainWindow
+from secretariat.core.routes import GrantsRoute
+from secretariat.features.grants.ui.view import GrantsView
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

@@ -10,12 +10,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.db.store import Store
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn
-from secretariat.members.models import College, Membership
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.members.models import College, Membership
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from tests.helpers.services.meetings_sample import HELD_ON, prepare

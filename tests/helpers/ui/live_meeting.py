@@ -14,13 +14,13 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.db.store import Store
-from secretariat.meetings.commands import SaveAgendaItem
-from secretariat.meetings.live_meeting.commands import MeetingCheckIn
-from secretariat.meetings.rules import Ballot
-from secretariat.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext
-from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.theme import Theme
 from tests.helpers.services.board_sample import at, prepare_board
 

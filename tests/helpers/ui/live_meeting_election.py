@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from PySide6.QtCore import Qt
 
-from secretariat.association.rules import TieBreak
-from secretariat.committees.commands import SaveCommittee
-from secretariat.committees.rules import CommitteeKind
-from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from tests.helpers.ui.live_meeting import Held
 
 

@@ -12,16 +12,16 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.rules import TieBreak
-from secretariat.committees.commands import SaveCommittee
-from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
+from secretariat.core.routes import LiveMeetingRoute
 from secretariat.db.store import Store
-from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState
-from secretariat.overview.routes import LiveMeetingRoute
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.main_window import MainWindow
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
 from tests.helpers.ui.live_assembly import PARIS, evening
 from tests.helpers.ui.windows import settle

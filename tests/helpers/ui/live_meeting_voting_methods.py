@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from secretariat.committees.rules import CommitteeKind
-from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.enums import (
-    VotingMethod,
-)
-from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.enums import VotingMethod
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, open_sitting
 from tests.helpers.ui.simulated_user import SimulatedUser

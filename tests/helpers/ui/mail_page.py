@@ -5,12 +5,12 @@ from __future__ import annotations
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.mailing.commands import QueueMailing
-from secretariat.mailing.rows import MailAttachment, OutgoingMessage
-from secretariat.members.rules import Channel
-from secretariat.overview.routes import MailRoute
-from secretariat.ui.mailing.page import MailPage
-from secretariat.ui.main_window import MainWindow
+from secretariat.core.routes import MailRoute
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.members.rules import Channel
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 

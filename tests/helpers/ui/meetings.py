@@ -11,9 +11,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
 from tests.helpers.services.meetings_sample import (
     MeetingSample,

@@ -8,9 +8,9 @@ from PySide6.QtCore import QCoreApplication, QPoint
 from PySide6.QtGui import QTextCursor
 from shiboken6 import isValid
 
-from secretariat.ui.meetings.minutes_background_painting import find_fact_bounds, get_block_rect
-from secretariat.ui.meetings.minutes_editor_screen import MinutesView
-from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.background_painting import find_fact_bounds, get_block_rect
+from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser

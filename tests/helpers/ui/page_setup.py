@@ -11,9 +11,9 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.db.store import Store
+from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext
-from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
 
 Settle = Callable[[], None]

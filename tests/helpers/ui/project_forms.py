@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from secretariat.overview.routes import ObjectivesRoute, ProjectRoute
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.objectives.page import ObjectivesPage
-from secretariat.ui.projects.page import ProjectsPage
-from secretariat.ui.projects.workflow_display import ProjectPageAction
-from secretariat.ui.projects.workflow_step_forms import ProjectForms
+from secretariat.core.routes import ObjectivesRoute, ProjectRoute
+from secretariat.features.objectives.ui.page import ObjectivesPage
+from secretariat.features.projects.ui.page import ProjectsPage
+from secretariat.features.projects.ui.workflow_display import ProjectPageAction
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.forms import FormBuilder
 from tests.helpers.ui.windows import settle
 

@@ -9,36 +9,42 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
-from secretariat.dues.commands import IssueInvoices, RecordPayment
-from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.events.commands.tickets_and_participant_import import RecordTicketPayment
-from secretariat.grants.commands import RecordGrantDecision, SaveGrantInstalment
-from secretariat.grants.rules import GrantStepKind
-from secretariat.members.commands import AddMember
-from secretariat.members.rules import PartyKind
-from secretariat.overview.routes import AccountingRoute, DuesRoute, PaymentRoute
-from secretariat.projects.models import Project
-from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
-from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_numbers_dialog
-from secretariat.ui.charters.charter_and_signature_forms import build_bulk_signature_form, build_withdrawal_form
-from secretariat.ui.dues.due_and_payment_side_forms import (
+from secretariat.core.routes import AccountingRoute, DuesRoute, PaymentRoute
+from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_account_numbers_dialog
+from secretariat.features.charters.ui.charter_and_signature_forms import (
+    build_bulk_signature_form,
+    build_withdrawal_form,
+)
+from secretariat.features.dues.commands import IssueInvoices, RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_assign_payment_form,
     build_cancel_due_form,
     build_cancel_payment_form,
     build_follow_up_form,
     build_refund_form,
 )
-from secretariat.ui.dues.issue_send_cancel_invoices import build_credit_note_form
-from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form
-from secretariat.ui.grants.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
-from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_narrative_form
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.decision_follow_up_forms import OutcomeEditor
-from secretariat.ui.members.contact_transfer_death_dialogs import open_become_contact_dialog
-from secretariat.ui.members.status_and_headcount_dialogs import open_readmission_dialog, open_state_change_dialog
-from secretariat.ui.projects.workflow_display import ProjectPageAction
-from secretariat.ui.projects.workflow_step_forms import ProjectForms
+from secretariat.features.dues.ui.issue_send_cancel_invoices import build_credit_note_form
+from secretariat.features.events.commands.tickets_and_participant_import import RecordTicketPayment
+from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
+from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
+from secretariat.features.grants.rules import GrantStepKind
+from secretariat.features.grants.ui.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
+from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_narrative_form
+from secretariat.features.meetings.ui.decision_follow_up_forms import OutcomeEditor
+from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
+    open_readmission_dialog,
+    open_state_change_dialog,
+)
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.projects.models import Project
+from secretariat.features.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
+from secretariat.features.projects.ui.workflow_display import ProjectPageAction
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (

@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from secretariat.events.models import Registration
-from secretariat.events.rows import EventDetail, RegistrationRow
-from secretariat.overview.routes import EventRoute
-from secretariat.ui.events.participant_actions import ParticipantActions
-from secretariat.ui.events.participant_import.event_picker import WhichEventDialog
-from secretariat.ui.main_window import MainWindow
+from secretariat.core.routes import EventRoute
+from secretariat.features.events.models import Registration
+from secretariat.features.events.rows import EventDetail, RegistrationRow
+from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.windows import settle
 

@@ -7,10 +7,7 @@ from collections.abc import Callable, Iterator
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.meetings.voting.rules.enums import ElectionKind
-from secretariat.meetings.voting.rules.enums import VotingMethod as Voted
-from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
-from secretariat.overview.routes import (
+from secretariat.core.routes import (
     AccountingRoute,
     BankLinesRoute,
     ChartersRoute,
@@ -40,12 +37,15 @@ from secretariat.overview.routes import (
     StatutesRoute,
     YearReportRoute,
 )
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
-from secretariat.ui.settings.dialog import SettingsDialog, open_settings
-from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import SettingsDialog, open_settings
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.ui.windows import settle
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.search.rules import SearchGroup
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.search.palette import SearchPalette
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.ui.palette import SearchPalette
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

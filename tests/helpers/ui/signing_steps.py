@@ -7,10 +7,10 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
-from secretariat.ui.meetings.minutes_header import MinutesHeader
-from secretariat.ui.meetings.minutes_signatories_followup_panel import SignedMinutesPanel
-from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
+from secretariat.features.meetings.ui.minutes.header import MinutesHeader
+from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
 
 Dialog = TypeVar("Dialog", bound=QWidget)
 

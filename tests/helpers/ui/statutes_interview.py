@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from secretariat.overview.routes import StatutesRoute
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.statutes.fill_in_blanks_editor import BlankField
-from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.core.routes import StatutesRoute
+from secretariat.features.meetings.ui.statutes.fill_in_blanks_editor import BlankField
+from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.real_statutes import SINCE, parse_answers
 from tests.helpers.ui.windows import settle
 

@@ -12,11 +12,11 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWidget
 
 from secretariat.core.clock import FixedClock
-from secretariat.ui.dues.campaign_summary_card import CardFigure
-from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.home.dashboard_page import HomePage
-from secretariat.ui.main_window import MainWindow
-from secretariat.ui.members.page import MembersPage
+from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.table_model import RowTableModel
 from tests.helpers.ui.simulated_user import SimulatedUser
 

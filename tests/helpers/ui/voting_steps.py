@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 

@@ -16,13 +16,13 @@ from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.workstation_settings import Settings
-from secretariat.members.commands import SaveCollege
-from secretariat.overview.dashboard import DashboardDetail
-from secretariat.ui.app import make_window
-from secretariat.ui.home.dashboard_page import DashboardLoader
-from secretariat.ui.main_window import MainWindow
+from secretariat.features.dashboard.todos import DashboardDetail
+from secretariat.features.dashboard.ui.page import DashboardLoader
+from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.shell.app import make_window
+from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.setup_cache import build_file_once
 
 

@@ -1,1 +1,0 @@
-"""Derive the accounts from dues, payments and bank lines, export them for the accountant and lock periods."""

@@ -1,1 +1,0 @@
-"""Manage the association's own data: identity, signatories, statutes and letter templates."""

@@ -1,1 +1,0 @@
-"""Import bank statements without duplicate lines and reconcile them with the association's records."""

@@ -1,1 +1,0 @@
-"""Manage charters and manifestos, their editions and their signatures."""

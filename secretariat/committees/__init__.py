@@ -1,1 +1,0 @@
-"""Manage the association's committees (board, bureau, commissions, clubs), mandates and volunteer hours."""

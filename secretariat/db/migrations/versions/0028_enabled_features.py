@@ -1,0 +1,37 @@
+"""Record which optional features an association uses. An existing file starts with those that hold data."""
+
+import json
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0028"
+down_revision = "0027"
+branch_labels = None
+depends_on = None
+
+# By feature, the FROM clauses of its data.
+_DATA = {
+    "bank": ("bank_account",),
+    "charters": ("pledge", "pledge_approach"),
+    "evoting": ("online_vote",),
+    "grants": ("subsidy", "expense"),
+    "invoices": ("invoice",),
+    "mobile_checkin": (),
+    "newsletter": ("issue", "tender"),
+    "press": ("press_contact", "press_release", "press_coverage"),
+    "projects": ("project",),
+    "related_members": ("guard_limits",),
+    "volunteering": ("hours_given", "body WHERE kind IN ('commission', 'club')"),
+}
+
+
+def upgrade() -> None:
+    op.add_column("association", sa.Column("enabled_features", sa.Text(), nullable=False, server_default="[]"))
+    connection = op.get_bind()
+    enabled = [
+        name
+        for name, sources in _DATA.items()
+        if any(connection.scalar(sa.text(f"SELECT 1 FROM {source} LIMIT 1")) for source in sources)
+    ]
+    connection.execute(sa.text("UPDATE association SET enabled_features = :names"), {"names": json.dumps(enabled)})

@@ -1,1 +1,0 @@
-"""Manage membership dues: scales, campaigns, invoices and payments."""

@@ -1,1 +1,0 @@
-"""Manage events, registrations and attendance."""

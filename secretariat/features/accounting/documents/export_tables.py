@@ -1,0 +1,401 @@
+"""Build each document of the accountant's export as a table, for use in workbooks, PDFs and on screen."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind, PeriodAccounts
+from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.formats.fec_writer import FecLine
+
+Cell = str | int | Decimal | date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountingTable:
+    """Hold one export document; ``detail`` briefly describes its content.
+
+    ``headers`` are ``(title, relative width)`` pairs. ``summed`` lists the indexes of the columns with a total, the
+    main one first.
+    """
+
+    title: str
+    detail: str
+    headers: tuple[tuple[str, float], ...]
+    rows: Sequence[tuple[Cell, ...]]
+    summed: tuple[int, ...]
+    is_pdf: bool = False
+
+    @property
+    def total(self) -> Decimal:
+        return self._sum(self.summed[0])
+
+    def build_totals_row(self) -> tuple[Cell, ...]:
+        """Build the final row, with the sum of each totalled column."""
+        return _("Total"), *(
+            self._sum(index) if index in self.summed else None for index in range(1, len(self.headers))
+        )
+
+    def _sum(self, index: int) -> Decimal:
+        return sum((cell for row in self.rows if isinstance(cell := row[index], Decimal)), ZERO)
+
+
+def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocumentKind, AccountingTable]:
+    """Build the non-empty tables of the accountant's export, in order."""
+    return {piece: table for piece, build in _BUILDERS.items() if (table := build(accounts)).rows}
+
+
+def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
+    """Yield one FEC line per debit or credit, numbering the entries from 1.
+
+    Entries are derived from recorded data, so their validation date is their own date.
+    """
+    for number, entry in enumerate(accounts.entries, start=1):
+        label = _(entry.cause.label, about=entry.about, name=entry.name).strip()
+        for post, amount in entry.amounts:
+            member, name = accounts.members[post.party_id] if post.party_id else ("", "")
+            yield FecLine(
+                book=entry.book.value,
+                book_name=_(entry.book.label),
+                number=number,
+                on=entry.on,
+                account=accounts.numbers[post.account],
+                account_name=_(post.account.label),
+                party=f"M{member}" if member else f"P{post.party_id}" if post.party_id else "",
+                party_name=name,
+                piece=entry.piece,
+                piece_on=entry.on,
+                label=label,
+                debit=max(amount, ZERO),
+                credit=max(-amount, ZERO),
+                valid_on=entry.on,
+            )
+
+
+def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len(accounts.entries)
+    return AccountingTable(
+        title=_("Journal of entries"),
+        detail=ngettext("{count} entry, debit equal to credit", "{count} entries, debit equal to credit", count),
+        headers=(
+            (_("No."), 1),
+            (_("Date"), 2),
+            (pgettext("books", "Journal"), 1.4),
+            (pgettext("books", "Voucher"), 3),
+            (pgettext("books", "Account"), 1.6),
+            (_("Member"), 4),
+            (pgettext("books", "Wording"), 6),
+            (pgettext("books", "Debit"), 2.4),
+            (pgettext("books", "Credit"), 2.4),
+        ),
+        rows=[
+            (
+                line.number,
+                line.on,
+                line.book,
+                line.piece,
+                line.account,
+                f"{line.party} {line.party_name}".strip(),
+                line.label,
+                line.debit or None,
+                line.credit or None,
+            )
+            for line in iter_fec_lines(accounts)
+        ],
+        summed=(7, 8),
+    )
+
+
+def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len(accounts.payments)
+    return AccountingTable(
+        title=pgettext("books", "Payments received"),
+        detail=ngettext("{count} line, by day, means and dues", "{count} lines, by day, means and dues", count),
+        headers=(
+            (_("Date"), 2),
+            (_("Receipt n°"), 2.8),
+            (_("No."), 1.2),
+            (_("Member"), 4),
+            (_("Paid by"), 2.6),
+            (pgettext("payment", "Means"), 2.2),
+            (_("Reference"), 3),
+            (pgettext("books", "Dues paid"), 3),
+            (_("Year"), 1.3),
+            (pgettext("payment", "Amount"), 2.4),
+            (_("Cancelled, not counted"), 2.2),
+        ),
+        rows=[
+            (
+                payment.on,
+                payment.payment,
+                _get_member_number(accounts, payment.party_id),
+                payment.name,
+                payment.payer if payment.payer != payment.name else "",
+                _(PAYMENT_METHOD_LABELS[payment.method]),
+                payment.payment_reference,
+                payment.reference or ("" if payment.cancelled else pgettext("payment", "Credit")),
+                payment.year,
+                payment.amount,
+                payment.cancelled,
+            )
+            for payment in accounts.payments
+        ],
+        summed=(9,),
+    )
+
+
+def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len(accounts.dues)
+    return AccountingTable(
+        title=_("Dues by member"),
+        detail=ngettext("{count} line: called, settled, left", "{count} lines: called, settled, left", count),
+        headers=(
+            (_("No."), 1),
+            (_("Member"), 5),
+            (_("Reference"), 2.6),
+            (_("Year"), 1.3),
+            (_("Owed before"), 2),
+            (pgettext("books", "Called"), 2),
+            (pgettext("books", "Settled"), 2),
+            (_("Left to pay"), 2),
+        ),
+        rows=[
+            (
+                _get_member_number(accounts, due.party_id),
+                due.name,
+                due.reference,
+                due.year,
+                due.owed_before,
+                due.called,
+                due.settled,
+                due.owed,
+            )
+            for due in accounts.dues
+        ],
+        summed=(5, 4, 6, 7),
+    )
+
+
+def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
+    last_on, count = accounts.span.last_on, accounts.total(DuesBalanceTerm.OWED_AFTER).count
+    on = min(last_on, accounts.today)
+    has_ahead = any(due.owed and due.starts_on > last_on for due in accounts.dues)
+    return AccountingTable(
+        title=_("Owed on {date}", date=format_date(last_on)),
+        detail=ngettext("{count} member, the oldest debt first", "{count} members, the oldest debt first", count),
+        headers=(
+            (_("No."), 1),
+            (_("Member"), 5),
+            (_("Reference"), 2.6),
+            (_("Due date"), 2),
+            (_("Days late"), 1.6),
+            (_("Left to pay"), 2),
+            *[(_("Of which called ahead"), 2.2)] * has_ahead,
+        ),
+        rows=[
+            (
+                _get_member_number(accounts, due.party_id),
+                due.name,
+                due.reference,
+                due.due_on,
+                max(0, (on - due.due_on).days) or None,
+                due.owed,
+                *[due.owed if due.starts_on > last_on else None] * has_ahead,
+            )
+            for due in sorted(accounts.dues, key=lambda due: due.due_on)
+            if due.owed
+        ],
+        summed=(5, 6) if has_ahead else (5,),
+        is_pdf=True,
+    )
+
+
+def _build_invoices_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len(accounts.invoices)
+    return AccountingTable(
+        title=_("Invoices and credit notes"),
+        detail=ngettext("{count} paper, by number", "{count} papers, by number", count),
+        headers=(
+            (_("Date"), 2),
+            (pgettext("books", "Voucher"), 2.8),
+            (_("No."), 1),
+            (_("Member"), 5),
+            (pgettext("books", "Cancels"), 2.8),
+            (_("Without tax"), 2),
+            (pgettext("books", "Tax"), 2),
+            (_("Total"), 2),
+        ),
+        rows=[
+            (
+                invoice.issued_on,
+                invoice.number,
+                _get_member_number(accounts, invoice.party_id),
+                invoice.name,
+                invoice.cancels,
+                *(-amount if invoice.cancels else amount for amount in (invoice.net, invoice.tax, invoice.total)),
+            )
+            for invoice in accounts.invoices
+        ],
+        summed=(7, 5, 6),
+    )
+
+
+def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len({cheque.deposit_slip for cheque in accounts.cheques})
+    has_unpaid = any(cheque.unpaid_on for cheque in accounts.cheques)
+    return AccountingTable(
+        title=_("Cheques brought to the bank"),
+        detail=ngettext("{count} slip, cheque by cheque", "{count} slips, cheque by cheque", count),
+        headers=(
+            (pgettext("books", "Voucher"), 2.6),
+            (_("Date"), 2),
+            (_("Paid by"), 4),
+            (_("Bank"), 3),
+            (_("Cheque n°"), 2),
+            (pgettext("payment", "Amount"), 2.2),
+            *[(_("Unpaid on"), 2)] * has_unpaid,
+        ),
+        rows=[
+            (
+                cheque.deposit_slip,
+                cheque.on,
+                cheque.name,
+                cheque.bank,
+                cheque.cheque_number,
+                cheque.amount,
+                *[cheque.unpaid_on] * has_unpaid,
+            )
+            for cheque in accounts.cheques
+        ],
+        summed=(5,),
+        is_pdf=True,
+    )
+
+
+def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
+    count, waiting = len(accounts.lines), sum(line.is_waiting for line in accounts.lines)
+    detail = ngettext("{count} line, with what it is", "{count} lines, each with what it is", count)
+    if waiting:
+        detail = ngettext("{count} line, not explained", "{count} lines, {some} not explained", count, some=waiting)
+    # separate column: the payout is also a line
+    has_online = any(line.is_online for line in accounts.lines)
+    return AccountingTable(
+        title=_("Bank statements"),
+        detail=detail,
+        headers=(
+            (_("Date"), 2),
+            (pgettext("books", "Account"), 2.6),
+            (pgettext("books", "Statement"), 3),
+            (pgettext("books", "Wording"), 7),
+            (pgettext("payment", "Amount"), 2.2),
+            *[(_("Paid online"), 2.2)] * has_online,
+            (_("Explained by"), 4),
+        ),
+        rows=[
+            (
+                line.on,
+                line.account,
+                line.file_name,
+                line.text,
+                None if line.is_online else line.amount,
+                *[line.amount if line.is_online else None] * has_online,
+                ", ".join(
+                    (*line.pieces, *(f"{accounts.numbers[account]} {_(account.label)}" for account in line.accounts))
+                ),
+            )
+            for line in accounts.lines
+        ],
+        summed=(4, 5) if has_online else (4,),
+    )
+
+
+def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
+    return AccountingTable(
+        title=_("Volunteering, for the annex"),
+        detail=_("Hours given at the rate of their day; not in the journal"),
+        headers=(
+            (_("Since"), 2),
+            (_("Until"), 2),
+            (_("Hours"), 1.6),
+            (_("Hourly rate"), 2),
+            (pgettext("books", "Debit") + " 864000", 2.4),
+            (pgettext("books", "Credit") + " 875000", 2.4),
+        ),
+        rows=[
+            (
+                period.first_on,
+                period.last_on,
+                locale_formatting.format_duration(period.minutes),
+                period.rate,
+                period.worth,
+                period.worth,
+            )
+            for period in accounts.volunteered
+        ],
+        summed=(4, 5),
+        is_pdf=True,
+    )
+
+
+def _build_tickets_table(accounts: PeriodAccounts) -> AccountingTable:
+    """Build the table of ticket payments, with the prepaid amounts that the accountant should defer.
+
+    The amounts in no account add up to the corresponding closing issue.
+    """
+    rows: list[tuple[Cell, ...]] = [
+        (
+            payment.on,
+            payment.title,
+            payment.held_on,
+            payment.name,
+            _(PAYMENT_METHOD_LABELS[payment.method]),
+            payment.amount,
+            None if payment.is_at_bank else payment.amount,
+            payment.amount if payment.held_on > accounts.span.last_on else None,
+        )
+        for payment in accounts.tickets
+    ]
+    reported_missing = sum((gap.amount or ZERO for gap in accounts.gaps if gap.lack is ClosingIssueKind.PLACES), ZERO)
+    if rest := reported_missing - sum(payment.amount for payment in accounts.tickets if not payment.is_at_bank):
+        rows.append((None, _("Classed by hand, or refunds on no statement"), None, "", "", None, rest, None))
+    return AccountingTable(
+        title=_("Places paid"),
+        detail=_("By event, with its date"),
+        headers=(
+            (_("Date"), 2),
+            (_("Event"), 5),
+            (_("Date of the event"), 2.2),
+            (_("Name"), 4),
+            (pgettext("payment", "Means"), 2.4),
+            (pgettext("payment", "Amount"), 2.2),
+            (_("Of which in no account"), 2.4),
+            (_("Of which paid ahead"), 2.2),
+        ),
+        rows=rows,
+        summed=(5, 6, 7),
+    )
+
+
+def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:
+    return accounts.members[party_id][0] if party_id else ""
+
+
+_BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTable]] = {
+    AccountingDocumentKind.JOURNAL: _build_journal_table,
+    AccountingDocumentKind.PAYMENTS: _build_payments_table,
+    AccountingDocumentKind.DUES: _build_dues_table,
+    AccountingDocumentKind.OWED: _build_owed_table,
+    AccountingDocumentKind.INVOICES: _build_invoices_table,
+    AccountingDocumentKind.SLIPS: _build_deposit_slips_table,
+    AccountingDocumentKind.LINES: _build_bank_lines_table,
+    AccountingDocumentKind.PLACES: _build_tickets_table,
+    AccountingDocumentKind.HOURS: _build_hours_table,
+}

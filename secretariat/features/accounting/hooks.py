@@ -1,0 +1,36 @@
+"""Register what the accounting feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.accounting import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.accounting import models
+
+    return [models]
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.accounting.period_lock_check import check_period_unlocked
+
+    check_period_unlocked(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.accounting import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))

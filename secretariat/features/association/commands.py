@@ -1,0 +1,218 @@
+"""Define the commands that change the association's settings; each validates and normalises its fields."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from fractions import Fraction
+from typing import TYPE_CHECKING, Any
+from zoneinfo import ZoneInfo
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import (
+    check_bic,
+    check_email,
+    check_iban,
+    check_phone,
+    check_ridet,
+    check_rna,
+    check_siret,
+)
+from secretariat.core.money import get_currency
+from secretariat.core.postcode_lookup import check_postcode
+from secretariat.features.association.rules import (
+    PARAMETERS_BY_NAME,
+    MeetingKind,
+    MembershipYearKind,
+    ParameterType,
+    StatuteParameterSpec,
+    Territory,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CreateAssociation:
+    """Create the file's single association. Raises ``ValidationError`` for invalid fields."""
+
+    name: str
+    territory: Territory = Territory.METROPOLE
+    currency: str = "EUR"
+    time_zone: str = "Europe/Paris"
+    year_kind: MembershipYearKind = MembershipYearKind.CIVIL
+    year_start_month: int = 1
+    short_name: str = ""
+    tagline: str = ""
+    purpose: str = ""
+    street: str = ""
+    locality: str = ""
+    postcode: str = ""
+    city: str = ""
+    country: str = "FR"
+    rna: str = ""
+    siret: str = ""
+    ridet: str = ""
+    email: str = ""
+    phone: str = ""
+    website: str = ""
+    iban: str = ""
+    bic: str = ""
+    account_holder: str = ""
+    departements: tuple[str, ...] = ()
+    is_demonstration: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.parse_choice("territory", Territory)
+        _check_identity(check, self.territory)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+@with_optional_fields(CreateAssociation, exclude=("is_demonstration",))
+class UpdateAssociation:
+    """Change the given fields; ``territory`` determines how phone numbers and identifiers are parsed."""
+
+    version: int
+    territory: Territory
+    letters_on_recto: bool | Unchanged = UNCHANGED
+    window_side: str | Unchanged = UNCHANGED
+    reminder_after_days: int | Unchanged = UNCHANGED
+    reminder_every_days: int | Unchanged = UNCHANGED
+    reminder_count: int | Unchanged = UNCHANGED
+
+    if TYPE_CHECKING:
+
+        def __init__(self, **values: Any) -> None: ...
+        def __getattr__(self, name: str) -> Any: ...
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.parse_choice("territory", Territory)
+        _check_identity(check, self.territory)
+        if self.window_side not in {UNCHANGED, "left", "right"}:
+            check.add_error("window_side", N_("The window of an envelope is on the left or on the right."))
+        check.check_range("reminder_after_days", 1, 365, is_required=True)
+        # minimum interval between reminders
+        check.check_range("reminder_every_days", 15, 365, is_required=True)
+        check.check_range("reminder_count", 1, 3, is_required=True)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveSignatory:
+    """Add a signatory, or update the one identified by ``id``."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    title: str
+    position: int = 0
+    is_default: bool = True
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name", "title")
+        check.require("name")
+        check.require("title")
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetStatute:
+    """Record a rule of the statutes with its effective date and article.
+
+    Depending on the parameter, ``value`` is an int, a bool, a choice, ``"1/4"`` or a ``Fraction``, or None.
+    ``is_silent`` records instead that the statutes do not cover the rule.
+    """
+
+    meeting_kind: MeetingKind
+    name: str
+    value: Any
+    effective_on: date
+    article: str = ""
+    is_silent: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("article")
+        check.parse_choice("meeting_kind", MeetingKind)
+        parameter = PARAMETERS_BY_NAME.get(self.name)
+        if parameter is None or self.meeting_kind not in parameter.kinds:
+            check.add_error("name", N_("The statutes have no such rule for this kind of meeting."))
+        elif not self.is_silent:
+            try:
+                object.__setattr__(self, "value", normalize_statute_value(parameter, self.value))
+            except UserError as error:
+                check.add_error("value", error.message, **error.values)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetTemplate:
+    """Change the body and subject of a letter template; an empty value restores the default.
+
+    ``previous`` is the ``(subject, body)`` at the start of editing, so that a concurrent change is not overwritten.
+    """
+
+    name: str
+    body: str
+    subject: str = ""
+    previous: tuple[str, str] | None = None
+
+
+def _check_identity(check: FieldValidator, territory: Territory) -> None:
+    request = check.request
+    check.collapse_all_spaces("purpose")
+    check.require("name", N_("An association needs a name."))
+    check.parse("currency", lambda code: get_currency(code).code)
+    check.require("currency")
+    check.parse("time_zone", _parse_time_zone)
+    check.require("time_zone")
+    check.parse_choice("year_kind", MembershipYearKind)
+    check.check_range("year_start_month", 1, 12)
+    check.parse("postcode", lambda text: check_postcode(text, territory.value))
+    check.parse("rna", lambda text: check_rna(text)[0])
+    check.parse("siret", check_siret)
+    check.parse("ridet", check_ridet)
+    check.parse("email", check_email)
+    postcode = getattr(request, "postcode", "")
+    check.parse("phone", lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else ""))
+    check.parse("iban", check_iban)
+    check.parse("bic", check_bic)
+
+
+def _parse_time_zone(name: str) -> str:
+    try:
+        return ZoneInfo(name).key
+    except (KeyError, ValueError, OSError):
+        raise UserError(N_("The time zone “{name}” does not exist: choose one of the list."), name=name) from None
+
+
+def normalize_statute_value(parameter: StatuteParameterSpec, value: Any) -> Any:
+    """Convert the value of a statute rule to its stored form. Raises ``UserError`` if it is invalid."""
+    kind = parameter.type
+    if kind is ParameterType.YES_NO:
+        if not isinstance(value, bool):
+            raise UserError(N_("Answer with yes or no."))
+        return value
+    if kind in (ParameterType.COUNT, ParameterType.LIMIT):
+        if value is None and kind is ParameterType.LIMIT:
+            return None
+        if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= parameter.most:
+            raise UserError(N_("Type a number between {low} and {high}."), low=0, high=parameter.most)
+        return value
+    if kind is ParameterType.WORD and value not in list(parameter.words):
+        raise UserError(N_("Choose one of the listed values."))
+    if kind in (ParameterType.WORD, ParameterType.TEXT):
+        return " ".join(str(value).split())
+    if value is None or value == "":
+        return None
+    try:
+        fraction = Fraction(value) if isinstance(value, (str, Fraction)) else None
+    except (ValueError, ZeroDivisionError):
+        fraction = None
+    if fraction is None or not 0 < fraction <= 1:
+        raise UserError(N_("Type a fraction, for example 1/4."))
+    return f"{fraction.numerator}/{fraction.denominator}"

@@ -1,0 +1,45 @@
+"""Format the association's identity for printed documents."""
+
+from __future__ import annotations
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.pdf.letterhead import Letterhead
+
+
+def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhead:
+    """Build the header and footer of letters: name, address, legal form and identifiers (AG-6 1)."""
+    town = f"{detail.postcode} {detail.city}".strip()
+    lines = (detail.street, detail.locality, town, format_phone(detail.phone) if detail.phone else "", detail.email)
+    numbers = (
+        detail.name,
+        _("association under the law of 1901"),
+        f"RNA{NO_BREAK}{detail.rna}" if detail.rna else "",
+        f"SIRET{NO_BREAK}{format_siret(detail.siret)}" if detail.siret else "",
+        f"RIDET{NO_BREAK}{format_ridet(detail.ridet)}" if detail.ridet else "",
+    )
+    website = detail.website.removeprefix("https://")
+    contact = (
+        format_registered_address(detail),
+        format_phone(detail.phone) if detail.phone else "",
+        detail.email,
+        website,
+    )
+    return copy_fields(
+        Letterhead,
+        detail,
+        address_lines=tuple(line for line in lines if line),
+        footer_lines=(
+            " · ".join(part for part in numbers if part),
+            " · ".join(part for part in contact if part),
+        ),
+        logo=logo,
+    )
+
+
+def format_registered_address(detail: AssociationDetail) -> str:
+    """Format the registered office's address on one line, e.g. « 8, place des Ateliers, 63000 Clairvent »."""
+    town = f"{detail.postcode} {detail.city}".strip()
+    return ", ".join(part for part in (detail.street, detail.locality, town) if part)

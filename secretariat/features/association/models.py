@@ -1,0 +1,135 @@
+"""Define the ORM models of the association, its signatories, statutes, templates and period locks."""
+
+from collections.abc import Iterable
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Identifier, Json, JsonOrNone
+from secretariat.db.model_base import Record
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
+
+
+class Association(Record):
+    """Store the single association of a file (id 1)."""
+
+    __tablename__ = "association"
+
+    name: Mapped[str]
+    short_name: Mapped[str] = mapped_column(default="")
+    tagline: Mapped[str] = mapped_column(default="")
+    purpose: Mapped[str] = mapped_column(Text, default="")
+    street: Mapped[str] = mapped_column(default="")
+    locality: Mapped[str] = mapped_column(default="")
+    postcode: Mapped[str] = mapped_column(default="")
+    city: Mapped[str] = mapped_column(default="")
+    country: Mapped[str] = mapped_column(default="FR")
+    rna: Mapped[str] = mapped_column(default="")
+    siret: Mapped[str] = mapped_column(default="")
+    ridet: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    phone: Mapped[str] = mapped_column(default="")
+    website: Mapped[str] = mapped_column(default="")
+    logo_digest: Mapped[str | None] = mapped_column(default=None)
+    territory: Mapped[Territory] = mapped_column(EnumType(Territory), default=Territory.METROPOLE)
+    currency: Mapped[str] = mapped_column(default="EUR")
+    time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
+    iban: Mapped[str] = mapped_column(default="")
+    bic: Mapped[str] = mapped_column(default="")
+    account_holder: Mapped[str] = mapped_column(default="")
+    year_kind: Mapped[MembershipYearKind] = mapped_column(
+        EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
+    )
+    year_start_month: Mapped[int] = mapped_column(default=1)
+    card_key: Mapped[str] = mapped_column(default="")
+    departements: Mapped[list[Any]] = mapped_column(Json, default=list)
+    is_demonstration: Mapped[bool] = mapped_column(default=False)
+    letters_on_recto: Mapped[bool] = mapped_column(default=False)
+    window_side: Mapped[str] = mapped_column(default="right")
+    reminder_after_days: Mapped[int] = mapped_column(default=15)
+    reminder_every_days: Mapped[int] = mapped_column(default=30)
+    reminder_count: Mapped[int] = mapped_column(default=3)
+    season_start_month: Mapped[int] = mapped_column(default=9)
+    late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
+    enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list)  # names of optional features
+
+
+class AssociationSignatory(Record):
+    """Store a person who signs the association's letters, with the title as printed."""
+
+    __tablename__ = "signatory"
+
+    name: Mapped[str]
+    title: Mapped[str]
+    position: Mapped[int] = mapped_column(default=0)
+    is_default: Mapped[bool] = mapped_column(default=True)
+    signature_digest: Mapped[str | None] = mapped_column(default=None)
+
+
+class StatuteParameter(Record):
+    """Store one statute rule for one kind of meeting, with its article and effective date.
+
+    ``is_silent`` means that the statutes do not cover the rule from that date: the legal default applies instead of
+    ``value``.
+    """
+
+    __tablename__ = "statute_parameter"
+    __extra__ = (UniqueConstraint("meeting_kind", "name", "effective_on"),)
+
+    meeting_kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
+    name: Mapped[str]
+    value: Mapped[Any] = mapped_column(JsonOrNone)
+    article: Mapped[str] = mapped_column(default="")
+    effective_on: Mapped[date]
+    is_silent: Mapped[bool] = mapped_column(default=False)
+
+
+class StatuteText(Record):
+    """Store the statutes PDF in force from a date; ``pages`` holds each page's text (empty for a scan)."""
+
+    __tablename__ = "statute_text"
+    __extra__ = (UniqueConstraint("effective_on"),)
+
+    effective_on: Mapped[date]
+    file_name: Mapped[str]
+    digest: Mapped[str]
+    pages: Mapped[list[Any]] = mapped_column(Json, default=list)
+
+
+class CustomisedTemplate(Record):
+    """Store the customised body and subject of a letter template; an empty value means the default."""
+
+    __tablename__ = "wording"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    body: Mapped[str] = mapped_column(Text)
+    subject: Mapped[str] = mapped_column(Text, default="")
+
+
+class PeriodLock(Record):
+    """Lock the accounts up to and including the date ``until``. A lifted lock is kept, with the reason.
+
+    ``last_line_id`` is the last bank line imported before locking.
+    """
+
+    __tablename__ = "books_lock"
+
+    until: Mapped[date]
+    locked_on: Mapped[date]
+    locked_by: Mapped[str]
+    last_line_id: Mapped[int] = mapped_column(Identifier)
+    unlocked_on: Mapped[date | None] = mapped_column(default=None)
+    reason: Mapped[str] = mapped_column(default="")
+
+    def excludes_line(self, line_id: int, booked_on: date) -> bool:
+        """Return whether a bank line is dated in the locked period but was imported after locking."""
+        return booked_on <= self.until and line_id > self.last_line_id
+
+    @staticmethod
+    def compute_accounting_date(locks: Iterable["PeriodLock"], line_id: int, booked_on: date) -> date:
+        """Return a bank line's accounting date: its booking date, or the day after the locks that exclude it."""
+        after = (lock.until + timedelta(days=1) for lock in locks if lock.excludes_line(line_id, booked_on))
+        return max(after, default=booked_on)

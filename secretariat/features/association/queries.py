@@ -1,0 +1,207 @@
+"""Query the association, its statutes, signatories, period locks and letter templates."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import fields
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.registry import get_features
+from secretariat.db.attachments import attachment, load_attachment_content
+from secretariat.db.change_journal import journal_change, journal_entry
+from secretariat.db.statement_cache import Query, cache_statement
+from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
+from secretariat.features.association.models import (
+    Association,
+    AssociationSignatory,
+    CustomisedTemplate,
+    PeriodLock,
+    StatuteParameter,
+    StatuteText,
+)
+from secretariat.features.association.rows import AssociationDetail, SignatoryRow, Stationery, StatuteRow
+from secretariat.features.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
+from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
+
+_TIME_ZONE = select(Association.time_zone)
+_ADVISORY_LOCK_KEY = 0x4C4F434B
+_LOCKS = select(PeriodLock).where(PeriodLock.unlocked_on.is_(None)).order_by(PeriodLock.until)
+
+
+class NoAssociationError(NotFoundError):
+    """Raised when the file contains no association yet."""
+
+
+def load_association(session: Session) -> Association:
+    """Load the single association record. Raises ``NoAssociationError`` if there is none."""
+    # Keep a strong reference: the identity map is weak, and most queries need this record several times.
+    row = session.info["association"] = session.get(Association, 1)
+    if row is None:
+        raise NoAssociationError(N_("This file holds no association yet. Create one first."))
+    return row
+
+
+def load_association_detail(session: Session) -> AssociationDetail:
+    """Load the association's identity and settings. Raises ``NoAssociationError`` if there is none."""
+    row = load_association(session)
+    values = {field.name: getattr(row, field.name) for field in fields(AssociationDetail)}
+    values["departements"] = tuple(row.departements)
+    return AssociationDetail(**values)
+
+
+def load_time_zone(session: Session) -> str:
+    """Load the association's time zone name; ``Europe/Paris`` if there is no association yet."""
+    return session.scalar(_TIME_ZONE) or "Europe/Paris"
+
+
+def load_enabled_features(session: Session) -> frozenset[str]:
+    """Load the names of the features in use: those that are always on, and the optional ones switched on."""
+    switched_on = session.scalar(select(Association.enabled_features)) or ()
+    return frozenset(name for name, feature in get_features().items() if not feature.is_optional or name in switched_on)
+
+
+def load_territory(session: Session) -> Territory:
+    """Load the association's territory; mainland France if there is no association yet."""
+    return session.scalar(select(Association.territory)) or Territory.METROPOLE
+
+
+def load_active_locks(session: Session) -> list[PeriodLock]:
+    """Load the accounting period locks in force, ordered by end date."""
+    return list(session.scalars(_LOCKS))
+
+
+def load_and_hold_active_locks(session: Session, *, is_exclusive: bool) -> list[PeriodLock]:
+    """Load the active period locks and, on a server, keep them from changing until the commit.
+
+    Locking a period passes ``is_exclusive`` and waits for the transactions that write financial data. An advisory lock
+    is used because a row lock taken late could deadlock with actions that hold the row from the start.
+    """
+    if session.get_bind().dialect.name != "sqlite":
+        session.execute(
+            select(
+                (func.pg_advisory_xact_lock if is_exclusive else func.pg_advisory_xact_lock_shared)(_ADVISORY_LOCK_KEY)
+            )
+        )
+    return load_active_locks(session)
+
+
+def load_locked_until(session: Session) -> date | None:
+    """Load the last date of the locked accounting period, or None if nothing is locked.
+
+    For display only: every write is checked anyway.
+    """
+    return max((lock.until for lock in load_active_locks(session)), default=None)
+
+
+def load_first_unlocked_date(session: Session) -> date:
+    """Load the first date after the locked accounting period; ``date.min`` if nothing is locked."""
+    until = load_locked_until(session)
+    return date.min if until is None else until + timedelta(days=1)
+
+
+def load_code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> ScannedCodeVerifier:
+    """Return a verifier of membership card codes on a date, and of proxy codes for the given meetings.
+
+    ``meetings`` holds meeting references.
+    """
+    key = session.scalar(select(Association.card_key)) or ""
+    return ScannedCodeVerifier(key=key, on=on, meetings=frozenset(meetings))
+
+
+def load_logo(session: Session) -> bytes | None:
+    """Load the association's logo image, or None if it has none."""
+    digest = load_association(session).logo_digest
+    return None if digest is None else load_attachment_content(session, digest)
+
+
+def load_statute_rows(session: Session) -> tuple[StatuteRow, ...]:
+    """Load all dated statute rules, ordered by meeting kind, name and date."""
+    return tuple(StatuteRow(**row._mapping) for row in session.execute(_build_statutes_query()))
+
+
+def load_statutes_on(session: Session, kind: MeetingKind, on: date) -> Statutes:
+    """Load the statute rules in force on a date for a kind of meeting."""
+    return resolve_statutes(load_statute_rows(session), kind, on)
+
+
+def load_statute_text(session: Session, on: date) -> StatuteText | None:
+    """Load the record of the statutes PDF in force on a date, or None if there is none."""
+    query = select(StatuteText).where(StatuteText.effective_on <= on).order_by(StatuteText.effective_on.desc())
+    return session.scalar(query.limit(1))
+
+
+def load_statutes_file(session: Session, on: date) -> tuple[str, bytes] | None:
+    """Load ``(file name, content)`` of the statutes PDF in force on a date, or None if there is none."""
+    text = load_statute_text(session, on)
+    return None if text is None else (text.file_name, load_attachment_content(session, text.digest))
+
+
+def load_signatories(session: Session) -> tuple[SignatoryRow, ...]:
+    """Load the signatories in order, with their signature images."""
+    return tuple(
+        copy_fields(SignatoryRow, row, signature=None if content is None else bytes(content))
+        for row, content in session.execute(_build_signatories_query())
+    )
+
+
+def load_stationery(session: Session, on: date, actor: str) -> Stationery:
+    """Load the data for the header, date, signatures and footer of a letter."""
+    return Stationery(
+        association=load_association_detail(session),
+        logo=load_logo(session),
+        signatories=load_signatories(session),
+        on=on,
+        actor=actor,
+    )
+
+
+def load_template_body(session: Session, name: str) -> str:
+    """Load the body of a letter template: the customised one, otherwise the default."""
+    return session.scalar(
+        select(CustomisedTemplate.body).where(CustomisedTemplate.name == name)
+    ) or load_default_template(name)
+
+
+def load_template_last_change(session: Session, name: str) -> tuple[str, datetime] | None:
+    """Load ``(author, time)`` of a template's last change, or None if it is not customised."""
+    entry, change = journal_entry.c, journal_change.c
+    template_id = select(CustomisedTemplate.id).where(CustomisedTemplate.name == name).scalar_subquery()
+    query = select(entry.actor, entry.at).join(journal_change, change.entry_id == entry.id)
+    query = query.where(change.table_name == CustomisedTemplate.__tablename__, change.first_id == template_id)
+    last_change = session.execute(query.order_by(entry.id.desc()).limit(1)).first()
+    return (last_change.actor, last_change.at) if last_change else None
+
+
+def load_customised_template_names(session: Session) -> frozenset[str]:
+    """Load the names of the templates whose body or subject was customised."""
+    return frozenset(session.scalars(select(CustomisedTemplate.name)))
+
+
+def load_template_subject(session: Session, name: str) -> str:
+    """Load the subject of a letter template: the customised one, otherwise the default."""
+    return session.scalar(
+        select(CustomisedTemplate.subject).where(CustomisedTemplate.name == name)
+    ) or load_default_subject(name)
+
+
+@cache_statement
+def _build_statutes_query() -> Query:
+    table = StatuteParameter.__table__
+    return select(*(table.c[field.name] for field in fields(StatuteRow))).order_by(
+        table.c.meeting_kind, table.c.name, table.c.effective_on
+    )
+
+
+@cache_statement
+def _build_signatories_query() -> Query:
+    return (
+        select(AssociationSignatory, attachment.c.content)
+        .join(attachment, attachment.c.digest == AssociationSignatory.signature_digest, isouter=True)
+        .order_by(AssociationSignatory.position, AssociationSignatory.id)
+    )

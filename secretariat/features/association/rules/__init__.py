@@ -1,0 +1,39 @@
+"""Define the association's business rules: enums, statute parameters, quorum, dates and QR codes."""
+
+from secretariat.features.association.rules.quorum_and_statutory_dates import (
+    MembershipPeriod,
+    clamp_quorum,
+    compute_earliest_second_meeting_date,
+    compute_membership_period,
+    compute_quorum_threshold,
+    compute_sending_deadline,
+)
+from secretariat.features.association.rules.settings_and_statute_enums import (
+    ASSEMBLIES,
+    MAJORITY_BASE_LABELS,
+    MEETING_KIND_LABELS,
+    NOTICE_MODE_LABELS,
+    RULE_GROUP_LABELS,
+    TERRITORY_LABELS,
+    YEAR_KIND_LABELS,
+    BlankProxyPolicy,
+    ConveningOrgan,
+    EmptyCollegePolicy,
+    HolderDeparturePolicy,
+    MajorityBase,
+    MeetingKind,
+    MembershipYearKind,
+    NoticeMode,
+    QuorumBase,
+    StatuteRuleGroup,
+    Territory,
+    TieBreak,
+    VotingRightsCutoff,
+)
+from secretariat.features.association.rules.statute_parameters import (
+    PARAMETERS,
+    PARAMETERS_BY_NAME,
+    ParameterType,
+    StatuteParameterSpec,
+)
+from secretariat.features.association.rules.statutes_in_force import Statutes, resolve_statutes

@@ -1,0 +1,218 @@
+"""Read and change the association's settings, with one method per action."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext, suppress
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
+from secretariat.core.i18n import N_, _
+from secretariat.core.registry import get_features, list_optional_features
+from secretariat.core.sandbox import WorkerDiedError
+from secretariat.db.attachments import store_attachment
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.commands import (
+    CreateAssociation,
+    SaveSignatory,
+    SetStatute,
+    SetTemplate,
+    UpdateAssociation,
+)
+from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
+from secretariat.features.association.models import (
+    Association,
+    AssociationSignatory,
+    CustomisedTemplate,
+    StatuteParameter,
+)
+from secretariat.features.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
+from secretariat.features.association.save_statute_rules import save_statute_rules
+from secretariat.pdf.image_sanitizing import clean_picture
+
+
+class AssociationExistsError(UserError):
+    """Raised when the file already contains an association."""
+
+
+class CurrencyInUseError(UserError):
+    """Raised when changing the currency after amounts were recorded."""
+
+
+class AssociationService(BaseService):
+    """Read and change the association's identity, statutes, signatories and letter templates.
+
+    Two callbacks come from higher-level features: ``has_amounts`` returns whether any amount is recorded, and
+    ``followed`` is a context manager that updates pending resolutions when the statutes change.
+    """
+
+    detail = query_method(queries.load_association_detail)
+    logo = query_method(queries.load_logo)
+    statutes = query_method(queries.load_statutes_on)
+    statute_rows = query_method(queries.load_statute_rows)
+    signatories = query_method(queries.load_signatories)
+    template = query_method(queries.load_template_body)
+    subject = query_method(queries.load_template_subject)
+    template_last_change = query_method(queries.load_template_last_change)
+    customised_template_names = query_method(queries.load_customised_template_names)
+
+    def __init__(
+        self,
+        store: Store,
+        *,
+        has_amounts: Callable[[Session], bool] = lambda _session: False,
+        followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
+    ) -> None:
+        super().__init__(store)
+        self._has_amounts, self._sync_resolutions = has_amounts, followed
+
+    def exists(self) -> bool:
+        """Return whether the file contains an association yet."""
+        with self._store.read() as unit:
+            return unit.session.get(Association, 1) is not None
+
+    def create_association(self, command: CreateAssociation) -> None:
+        """Create the association of a new file, with its card signing key and all features on. Cannot be undone.
+
+        Raises ``AssociationExistsError`` if there is one already.
+        """
+        with self._store.write(N_("{name} created"), name=command.name) as unit:
+            unit.is_undoable = False
+            if unit.session.get(Association, 1) is not None:
+                raise AssociationExistsError(N_("This file holds an association already. Create another file."))
+            key, departements = secrets.token_hex(32), list(command.departements)
+            features = [feature.name for feature in list_optional_features()]
+            unit.add(
+                copy_fields(
+                    Association, command, id=1, card_key=key, departements=departements, enabled_features=features
+                )
+            )
+
+    def set_feature_enabled(self, name: str, is_enabled: bool) -> None:
+        """Switch an optional feature on or off. Its data is kept either way."""
+        feature = get_features()[name]
+        assert feature.is_optional, name
+        message = N_("Feature “{title}” switched on") if is_enabled else N_("Feature “{title}” switched off")
+        with self._store.write(message, title=_(feature.title)) as unit:
+            association = queries.load_association(unit.session)
+            others = set(association.enabled_features) - {name}
+            association.enabled_features = sorted(others | {name} if is_enabled else others)
+
+    def update_association(self, command: UpdateAssociation) -> None:
+        """Change the association's identity or settings.
+
+        Raises ``CurrencyInUseError``, or ``UserError`` if the record was changed concurrently.
+        """
+        with self._store.write(N_("Association settings changed")) as unit:
+            row = unit.edit(Association, queries.load_association(unit.session).id, command.version)
+            if command.currency not in (UNCHANGED, row.currency) and self._has_amounts(unit.session):
+                raise CurrencyInUseError(
+                    N_("The currency can no longer change: amounts are recorded in {currency}. Create another file."),
+                    currency=row.currency,
+                )
+            for field in fields(command):
+                value = getattr(command, field.name)
+                if field.name == "version" or value is UNCHANGED:
+                    continue
+                setattr(row, field.name, list(value) if isinstance(value, tuple) else value)
+
+    def set_logo(self, image: bytes | None) -> None:
+        """Store the logo image, or remove it if ``image`` is None."""
+        message = N_("Logo removed") if image is None else N_("Logo changed")
+        attachment = _build_image_attachment("logo", image)
+        with self._store.write(message) as unit:
+            row = queries.load_association(unit.session)
+            row.logo_digest = None if attachment is None else store_attachment(unit.session, **attachment)
+
+    def period(self, on: date | None = None) -> MembershipPeriod:
+        """Return the association's membership year that contains a date (default: today)."""
+        with self._store.read() as unit:
+            detail = queries.load_association_detail(unit.session)
+        day = on or self._store.clock.today(detail.time_zone)
+        return compute_membership_period(detail.year_kind, detail.year_start_month, day)
+
+    def set_statute(self, command: SetStatute, *others: SetStatute) -> None:
+        """Save one or more statute rules, overwriting the same rule with the same effective date."""
+        rule = _(PARAMETERS_BY_NAME[command.name].label)
+        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, self._sync_resolutions(unit):
+            save_statute_rules(unit, (command, *others))
+
+    def remove_statute(self, statute_id: int) -> None:
+        """Delete a statute rule, so that its previous version or the legal default applies again."""
+        with self._store.write(N_("Rule of the statutes removed")) as unit, self._sync_resolutions(unit):
+            unit.delete(unit.load(StatuteParameter, statute_id))
+
+    def save_signatory(self, command: SaveSignatory) -> int:
+        """Add or update a signatory and return its id."""
+        with self._store.write(N_("Signatory {name} recorded"), name=command.name) as unit:
+            return unit.save(AssociationSignatory, command.id, command).id
+
+    def set_signature(self, signatory_id: int, image: bytes | None) -> None:
+        """Store a signatory's signature image, or remove it if ``image`` is None."""
+        attachment = _build_image_attachment("signature", image)
+        with self._store.write(N_("Signature changed")) as unit:
+            row = unit.load(AssociationSignatory, signatory_id)
+            row.signature_digest = None if attachment is None else store_attachment(unit.session, **attachment)
+
+    def remove_signatory(self, signatory_id: int) -> None:
+        with self._store.write(N_("Signatory removed")) as unit:
+            unit.delete(unit.load(AssociationSignatory, signatory_id))
+
+    def set_template(self, command: SetTemplate) -> None:
+        """Save the body and subject of a letter template; an empty value restores the default.
+
+        Raises ``TemplateConflictError`` if the template changed since editing began.
+        """
+        body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
+        with suppress(NotFoundError):  # a custom template has no default
+            if body == load_default_template(command.name) and subject in ("", load_default_subject(command.name)):
+                body = subject = ""
+        with self._store.write(N_("Wording of the letters changed")) as unit:
+            row = unit.session.scalar(select(CustomisedTemplate).where(CustomisedTemplate.name == command.name))
+            if command.previous is not None and row is not None:
+                current = (
+                    queries.load_template_subject(unit.session, row.name),
+                    queries.load_template_body(unit.session, row.name),
+                )
+                if current not in (command.previous, (command.subject, command.body)):
+                    raise TemplateConflictError(N_("This model was changed since you began"))
+            if title := command.name.partition(":")[2]:  # a custom template
+                message = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")
+                unit.label(message, title=title)
+            if not body and not subject:
+                if row is not None:
+                    unit.delete(row)
+            elif row is None:
+                unit.add(CustomisedTemplate(name=command.name, body=body, subject=subject))
+            else:
+                row.body, row.subject = body, subject
+
+
+class TemplateConflictError(UserError):
+    """Raised when a template was changed by someone else while it was being edited."""
+
+
+class InvalidImageError(UserError):
+    """Raised when a logo or signature is not a valid PNG or JPEG image."""
+
+
+def _build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
+    """Sanitise an image and return its content, file name and media type; None without content."""
+    if content is None:
+        return None
+    try:
+        content = clean_picture(content)
+    except WorkerDiedError:
+        raise InvalidImageError(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
+    extension, kind = ("png", "image/png") if content.startswith(b"\x89PNG") else ("jpg", "image/jpeg")
+    return {"content": content, "file_name": f"{name}.{extension}", "media_type": kind}

@@ -1,0 +1,1 @@
+"""Provide the settings of the association's identity."""

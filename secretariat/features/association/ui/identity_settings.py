@@ -1,0 +1,199 @@
+"""Edit the association's name, addresses, identifiers, bank details and membership year."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.identifier_validation import (
+    check_bic,
+    check_email,
+    check_iban,
+    check_phone,
+    check_ridet,
+    check_rna,
+    check_siret,
+)
+from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
+from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, MembershipYearKind, Territory
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_section import FormSection
+from secretariat.ui.shell.new_association_steps import CURRENCY_LABELS, month_name
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+ZONES = (
+    "Europe/Paris",
+    "Pacific/Noumea",
+    "Indian/Reunion",
+    "Indian/Mayotte",
+    "America/Guadeloupe",
+    "America/Martinique",
+    "America/Cayenne",
+    "America/Miquelon",
+    "Pacific/Tahiti",
+    "Pacific/Wallis",
+    "Pacific/Marquesas",
+    "Pacific/Gambier",
+)
+
+
+class IdentitySection(FormSection):
+    """Edit the association's identity, validating each field during input."""
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        super().__init__(context, window, _("Association"), _("What letters, cards and minutes say of you."))
+        self._detail: AssociationDetail | None = None
+        self.territory = EnumField(Territory, TERRITORY_LABELS)
+        self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
+        self.month = ComboField([(month, month_name(month)) for month in range(1, 13)])
+        self._add_identity_fields(self.form)
+        self._add_address_fields(self.form)
+        self._add_contact_fields(self.form)
+        self._add_finance_fields(self.form)
+        self._add_reminder_fields(self.form)
+        self.form.finish()
+        self.kind.activated.connect(lambda _index: self._update_month_field())
+        self.territory.activated.connect(lambda _index: self._update_ridet_field())
+        self.record.setEnabled(False)
+        self.delete_example = button(_("Delete the example data…"), "danger", icon="trash", on=self._delete_example)
+        self.delete_example.hide()
+        self.head.addWidget(self.delete_example)
+
+    def _add_identity_fields(self, form: FormWidget) -> None:
+        form.add_section(_("Identity"))
+        form.add("name", _("Name of the association"), QLineEdit(), 8, required=True)
+        form.add("short_name", _("Short name"), QLineEdit(), 4)
+        form.add("tagline", _("Line below the name"), QLineEdit(), 12)
+        purpose = QPlainTextEdit()
+        purpose.setFixedHeight(64)
+        form.add("purpose", _("Purpose, as in the statutes"), purpose, 12)
+        form.add(
+            "rna", _("RNA number"), QLineEdit(), 4, check=make_field_validator(check_rna), help=_("W and nine digits")
+        )
+        form.add(
+            "siret", _("SIRET"), QLineEdit(), 4, check=make_field_validator(check_siret, locale_formatting.format_siret)
+        )
+        form.add(
+            "ridet", _("RIDET"), QLineEdit(), 4, check=make_field_validator(check_ridet, locale_formatting.format_ridet)
+        )
+
+    def _add_address_fields(self, form: FormWidget) -> None:
+        form.add_section(_("Seat"))
+        form.add("territory", _("Territory"), self.territory, 6)
+        form.add("time_zone", _("Time zone"), ComboField([(zone, zone.replace("_", " ")) for zone in ZONES]), 6)
+        form.add("street", _("Street"), QLineEdit(), 6)
+        form.add("locality", _("Hamlet or post box"), QLineEdit(), 6)
+        form.add("postcode", _("Postcode"), QLineEdit(), 3, check=self._check_postcode)
+        form.add("city", _("Town"), QLineEdit(), 9)
+        tags = TagsEdit(suggestions=list_departements(), name=_("Départements"))
+        form.add(
+            "departements",
+            _("Départements that you cover"),
+            tags,
+            12,
+            help=_("Their numbers, for example 16 and 79: members from elsewhere are shown apart."),
+        )
+
+    def _add_contact_fields(self, form: FormWidget) -> None:
+        form.add_section(_("Contact"))
+        form.add("email", _("E-mail"), QLineEdit(), 6, check=make_field_validator(check_email))
+        form.add("phone", _("Phone"), QLineEdit(), 6, check=self._check_phone)
+        form.add("website", _("Site"), QLineEdit(), 12)
+
+    def _add_finance_fields(self, form: FormWidget) -> None:
+        form.add_section(_("Bank and membership year"))
+        form.add(
+            "iban", _("IBAN"), QLineEdit(), 8, check=make_field_validator(check_iban, locale_formatting.format_iban)
+        )
+        form.add("bic", _("BIC"), QLineEdit(), 4, check=make_field_validator(check_bic))
+        form.add(
+            "account_holder",
+            _("Name of the account holder"),
+            QLineEdit(),
+            12,
+            help=_("Copy it from your bank details if it is not exactly the name above: banks warn whoever pays."),
+        )
+        form.add(
+            "currency",
+            _("Currency"),
+            ComboField([(code, _(name)) for code, name in CURRENCY_LABELS]),
+            4,
+            help=_("It cannot change once amounts are recorded."),
+        )
+        form.add("year_kind", _("Membership year"), self.kind, 4)
+        form.add("year_start_month", _("It begins in"), self.month, 4)
+
+    def _add_reminder_fields(self, form: FormWidget) -> None:
+        form.add_section(_("Reminders of dues"))
+        days_error = N_("Type a number of days, for example 30.")
+        form.add("reminder_after_days", _("The first after"), CountEdit(days_error), 4, help=_("days of delay"))
+        form.add("reminder_every_days", _("Then every"), CountEdit(days_error), 4, help=_("days, 15 at least"))
+        counts = [(count, ngettext("{count} reminder", "{count} reminders", count)) for count in (1, 2, 3)]
+        form.add("reminder_count", _("The formal notice after"), ComboField(counts), 4)
+
+    def load(self) -> None:
+        self.run_query(lambda app: app.association.detail(), self._show)
+
+    def _show(self, detail: AssociationDetail) -> None:
+        if detail == self._detail:
+            return
+        self._detail = detail
+        self.delete_example.setVisible(detail.is_demonstration and self.app.store.file is not None)
+        self.fill(
+            {key: getattr(detail, key) for key in self.form.fields}
+            | {
+                "siret": locale_formatting.format_siret(detail.siret) if detail.siret else "",
+                "iban": locale_formatting.format_iban(detail.iban) if detail.iban else "",
+                "phone": locale_formatting.format_phone(detail.phone) if detail.phone else "",
+            }
+        )
+        self.record.setEnabled(True)
+        self._update_month_field()
+        self._update_ridet_field()
+
+    def build_command(self, values: dict[str, Any]) -> UpdateAssociation:
+        """Build the update, resetting the start month to January unless the year kind is fixed."""
+        assert self._detail is not None
+        if values["year_kind"] is not MembershipYearKind.FIXED:
+            values["year_start_month"] = 1
+        return UpdateAssociation(version=self._detail.version, **values)
+
+    def execute_command(self, app: Application, command: Any) -> None:
+        app.association.update_association(command)
+
+    def _delete_example(self) -> None:
+        from secretariat.ui.shell.delete_demo import delete_demonstration
+
+        if delete_demonstration(self.main_window, self.context):
+            self.window().close()
+
+    def _update_month_field(self) -> None:
+        self.month.setEnabled(self.kind.value() is MembershipYearKind.FIXED)
+
+    def _update_ridet_field(self) -> None:
+        is_caledonian = self.territory.value() is Territory.CALEDONIE
+        self.form.fields["ridet"].setVisible(is_caledonian)
+
+    def _check_postcode(self, text: Any) -> tuple[str, str] | None:
+        territory = self.territory.value().value
+        return make_field_validator(
+            lambda typed: find_departement(check_postcode(typed, territory)), departement_label
+        )(text)
+
+    def _check_phone(self, text: Any) -> tuple[str, str] | None:
+        territory, postcode = self.territory.value().value, str(self.form.value("postcode"))
+        return make_field_validator(
+            lambda typed: check_phone(typed, territory, postcode), locale_formatting.format_phone
+        )(text)

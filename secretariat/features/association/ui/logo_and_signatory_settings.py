@@ -1,0 +1,206 @@
+"""Edit the logo, the signatories of letters and their signature images."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.features.association.commands import SaveSignatory
+from secretariat.features.association.rows import SignatoryRow
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.kit.settings_card import CardList, RecordEditCard
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.layout_containers import SectionTitle
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+MAX_IMAGE_BYTES = 2_000_000
+
+
+class ImageField(QWidget):
+    """Preview and choose an image. ``chosen`` emits its bytes, or None when it is removed."""
+
+    chosen = Signal(object)
+    refused = Signal(str)
+
+    def __init__(self, context: UiContext, title: str, size: QSize) -> None:
+        super().__init__()
+        self._context, self._title = context, title
+        self.preview = ImagePreview(title, size)
+        self.choose_button = button(_("Choose…"), icon="upload", on=self._choose, compact=True)
+        self.remove_button = button(_("Remove"), "quiet", icon="trash", on=lambda: self.chosen.emit(None), compact=True)
+        for action_button in (self.choose_button, self.remove_button):
+            action_button.setAccessibleName(f"{title} : {action_button.text()}")
+        layout = row(self.preview, column(self.choose_button, self.remove_button, None, spacing=4), None, spacing=12)
+        layout.setContentsMargins(0, 0, 0, 0)
+        self.setLayout(layout)
+
+    def show_image(self, content: bytes | None) -> None:
+        """Show an image, or an empty frame."""
+        self.preview.show_image(content)
+        self.remove_button.setVisible(content is not None)
+
+    def _choose(self) -> None:
+        file = self._context.ask_open(self, self._title, [(_("Images"), "*.png *.jpg *.jpeg")])
+        if file is None:
+            return
+        try:
+            content = read_user_file(file, MAX_IMAGE_BYTES)
+        except UserError as error:
+            self.refused.emit(str(error))
+            return
+        except OSError:
+            self.refused.emit(_("“{name}” cannot be read. Check its rights or choose another one.", name=file.name))
+            return
+        if len(content) > MAX_IMAGE_BYTES:
+            self.refused.emit(_("This image is larger than 2 MB: reduce it or choose another one."))
+            return
+        self.chosen.emit(content)
+
+
+class ImagePreview(QWidget):
+    """Show an image scaled to its frame, on a white background as in print."""
+
+    def __init__(self, name: str, size: QSize) -> None:
+        super().__init__()
+        self._pixmap = QPixmap()
+        self.setFixedSize(size)
+        self.setAccessibleName(name)
+
+    def show_image(self, content: bytes | None) -> None:
+        """Show an image from its bytes, or a placeholder for None."""
+        self._pixmap = QPixmap()
+        if content is not None:
+            self._pixmap.loadFromData(content)
+        self.update()
+
+    def image_size(self) -> QSize:
+        """Return the image's size in pixels, which is empty without an image."""
+        return self._pixmap.size()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the image scaled to fit its frame, or a placeholder icon."""
+        look = theme.current()
+        painter = QPainter(self)
+        painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.SmoothPixmapTransform)
+        painter.setPen(look.color("border_strong"))
+        painter.setBrush(Qt.GlobalColor.white if not self._pixmap.isNull() else look.color("window"))
+        painter.drawRoundedRect(self.rect().toRectF().adjusted(0.5, 0.5, -0.5, -0.5), 6, 6)
+        bounds = self.rect().adjusted(8, 8, -8, -8)
+        if self._pixmap.isNull():
+            mark = icon_pixmap("sign", "text3", 24, self.devicePixelRatioF())
+            painter.drawPixmap(bounds.center().x() - 12, bounds.center().y() - 12, mark)
+        else:
+            size = self._pixmap.size().scaled(bounds.size(), Qt.AspectRatioMode.KeepAspectRatio)
+            left = bounds.left() + (bounds.width() - size.width()) // 2
+            top = bounds.top() + (bounds.height() - size.height()) // 2
+            painter.drawPixmap(left, top, size.width(), size.height(), self._pixmap)
+        painter.end()
+
+
+_MIN_LOGO_PIXELS = 600
+
+
+class SignatoriesSection(SettingsSection):
+    """Edit the logo and the signatories. Each change can be undone."""
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        description = _("They are printed on letters, cards and minutes.")
+        super().__init__(context, window, _("Logo and signatures"), description)
+        self.has_default = False  # if set, a new signatory does not become the default
+        self.logo = ImageField(context, _("Logo"), QSize(220, 110))
+        self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))
+        self.logo.refused.connect(lambda text: self.show_error(UserError(text)))
+        self.body.add(SectionTitle(_("Logo"), role="sub"), self.logo)
+        self.too_small = label("", "small", tone="warn", wrap=True)
+        self.body.add(
+            label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"), self.too_small
+        )
+        self.list = CardList(
+            context.drafts,
+            "signatory",
+            partial(SignatoryCard, self),
+            empty=_("Nobody signs yet: letters end without a name."),
+            spacing=12,
+        )
+        self.add_button = button(_("Add a signatory"), icon="plus", on=self.list.add)
+        self.body.add(8, row(label(_("Signatories"), "sub"), None, self.add_button), self.list, None)
+
+    def load(self) -> None:
+        self.run_query(lambda app: (app.association.logo(), app.association.signatories()), self._show)
+
+    def _show(self, result: tuple[bytes | None, Sequence[SignatoryRow]]) -> None:
+        logo, rows = result
+        self.logo.show_image(logo)
+        size = self.logo.preview.image_size()
+        self.too_small.setVisible(logo is not None and max(size.width(), size.height()) < _MIN_LOGO_PIXELS)
+        self.too_small.setText(
+            _(
+                "The logo has only {wide} × {high} pixels: it will look blurred on paper.",
+                wide=size.width(),
+                high=size.height(),
+            )
+        )
+        self.has_default = any(signatory.is_default for signatory in rows)
+        self.list.show_rows(rows)
+
+
+class SignatoryCard(RecordEditCard):
+    """Edit a signatory's name, title, default status and signature."""
+
+    record: SignatoryRow | None
+
+    def __init__(self, section: SignatoriesSection, record: SignatoryRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
+        self.form.add("name", _("Name"), QLineEdit(), 5, required=True)
+        self.form.add("title", _("Title, as it is printed"), QLineEdit(), 5, required=True)
+        holder = QWidget()
+        remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
+        save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)
+        self.default = QCheckBox(_("Signs letters unless another is chosen"))
+        self.default.setChecked(record.is_default if record is not None else not section.has_default)
+        if record is not None:
+            self.form.set_values({"name": record.name, "title": record.title})
+        self.draft = DraftAutosavePill(section.context.drafts, draft, self.form, {"is_default": self.default})
+        holder.setLayout(row(None, self.draft, save, remove))
+        self.add(self.form, row(self.default, None, holder))
+        if record is not None:
+            image = ImageField(section.context, _("Signature of {name}", name=record.name), QSize(180, 72))
+            image.show_image(record.signature)
+            image.chosen.connect(self._save_signature)
+            image.refused.connect(lambda text: section.show_error(UserError(text)))
+            self.add(image)
+
+    def build_command(self, row_id: int | None, version: int | None) -> SaveSignatory:
+        return SaveSignatory(
+            id=row_id,
+            version=version,
+            position=self.position,
+            is_default=self.default.isChecked(),
+            **self.form.values(),
+        )
+
+    def execute_command(self, app: Application, command: SaveSignatory) -> None:
+        app.association.save_signatory(command)
+
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.association.remove_signatory(row_id)
+
+    def _save_signature(self, image: bytes | None) -> None:
+        record = self.record
+        if record is not None:
+            self.section.run_change(lambda app: app.association.set_signature(record.id, image))

@@ -1,0 +1,12 @@
+"""Import bank statements without duplicate lines and reconcile them with the association's records."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("accounting", "association", "dues", "events", "members"),
+    is_optional=True,
+    title=N_("Bank statements"),
+    summary=N_("Import your statements and match their lines with payments."),
+)

@@ -1,0 +1,40 @@
+"""Define the command that matches a bank line."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MatchLine:
+    """Match a bank line with ``shares`` that add up to its signed amount.
+
+    Raises ``ValidationError`` for incomplete shares.
+    """
+
+    line_id: int
+    shares: tuple[BankLineShare, ...]
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if not self.shares or not all(map(_is_share_complete, self.shares)):
+            check.add_error("shares", N_("Say for each amount whose it is, or what it is."))
+        elif any(share.kind is MatchKind.PAYMENT and share.amount <= 0 for share in self.shares):
+            check.add_error("shares", N_("Only money that came in pays dues."))
+        check.finish()
+
+
+def _is_share_complete(share: BankLineShare) -> bool:
+    target_by_kind = {
+        MatchKind.PAYMENT: share.payment_id or share.party_id,
+        MatchKind.SLIP: share.slip_id,
+        MatchKind.CLASSED: share.heading,
+        MatchKind.IGNORED: True,
+        MatchKind.CREDIT: share.amount < 0 and (share.payment_id or share.refund_id),
+    }
+    return bool(target_by_kind.get(share.kind, share.payment_id))

@@ -1,0 +1,35 @@
+"""Generate a sample bank statement, only on request because its lines would hold back reminders."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.rows import BankImportResult
+
+_TRANSFERS = (
+    "VIR SEPA RECU {name} {reference}",
+    "VIR INST RECU {name} {reference}",
+    "VIR SEPA RECU {name} {reference}",
+    "VIR SEPA RECU {name} COTISATION",
+    "VIR SEPA RECU HOLDING DES TROIS RIVES",
+)
+_OTHER_LINES = (("VIR SEPA RECU REGION SUBVENTION", 8_000), ("PRLV SEPA SCI DES ATELIERS LOYER", -820), ("FRAIS", -12))
+
+
+def import_sample_statement(app: Any) -> BankImportResult:
+    """Import a fictional statement of the last days, with transfers from late members and other lines."""
+    overdue_by_party = {due.party_id: due for due in reversed(app.dues.debts()) if due.overdue}
+    lines = [
+        (text.format(name=normalize(due.name).upper().replace(";", " "), reference=due.reference), due.balance)
+        for text, due in zip(_TRANSFERS, overdue_by_party.values(), strict=False)
+    ]
+    lines += ((text, Decimal(amount)) for text, amount in _OTHER_LINES)
+    rows, balance, today = ["Date;Libellé;Montant;Solde"], Decimal(15_000), app.today
+    for days, (text, amount) in enumerate(lines, 1 - len(lines)):
+        balance += amount
+        rows.append(f"{today + timedelta(days=days)};{text};{amount:.2f};{balance:.2f}")
+    result: BankImportResult = app.bank.import_file("\n".join(rows).encode(), file_name="exemple.csv")
+    return result

@@ -1,0 +1,323 @@
+"""Import the lines of a bank statement once each, however often and in whatever format they appear."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import chain, count, islice
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.money import XPF
+from secretariat.core.progress import Progress
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import Association
+from secretariat.features.bank.importing.account_detection import AccountFit, compute_account_fit
+from secretariat.features.bank.importing.duplicate_detection import DuplicateLineDetector
+from secretariat.features.bank.models import BankAccount, BankLayout, BankLine, BankStatement
+from secretariat.features.bank.rows import StatementImportResult
+from secretariat.features.bank.rules import is_same_account
+from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
+from secretariat.formats.statements.statement_types import (
+    StatementFile,
+    StatementLine,
+    StatementQuestion,
+    StatementSection,
+)
+
+_MAX_ACCOUNTS_SHOWN = 4
+_BATCH_SIZE = 2_000
+_MAX_FUTURE = timedelta(days=366)  # banks announce debits in advance, but not this far
+
+
+class AmbiguousAccountError(UserError):
+    """Raised when a file's account is unknown or cannot be inferred from its lines."""
+
+
+class ImplausibleStatementError(UserError):
+    """Raised when a file has a date far in the future, cents in francs, or a known order with other amounts."""
+
+
+class UnansweredImportQuestionError(UserError):
+    """Raised when the user must answer ``question`` before the file can be imported."""
+
+    def __init__(self, question: StatementQuestion) -> None:
+        super().__init__(QUESTIONS[question.about.split()[0]])
+        self.question = question
+
+
+class StatementImporter:
+    """Import one bank file.
+
+    ``account_id`` is the account chosen by the user; ``may_add_account`` allows creating a new one.
+    """
+
+    def __init__(
+        self, unit: WriteUnit, file: StatementFile, file_name: str, *, account_id: int | None, may_add_account: bool
+    ) -> None:
+        # Serialise concurrent imports, so that the later one sees these lines.
+        unit.session.execute(select(Association.id).with_for_update())
+        self._unit, self._file, self._file_name = unit, file, file_name
+        self._chosen_account = None if account_id is None else unit.get(BankAccount, account_id)
+        query = select(BankAccount).where(BankAccount.is_online == file.is_online).order_by(BankAccount.id)
+        self._existing_accounts: Sequence[BankAccount] = list(unit.session.scalars(query))
+        self._may_add_account = may_add_account or not self._existing_accounts
+        self._layout = unit.session.scalar(select(BankLayout).where(BankLayout.layout == file.layout))
+        self._new_accounts: list[BankAccount] = []
+        self._first_blocks = list(islice(file.blocks, 1))
+        accounts_by_key: dict[tuple[str, str], BankAccount] = {}
+        for index, section in enumerate(file.sections):
+            if section.last_on is not None and section.last_on > unit.now.date() + _MAX_FUTURE:
+                message = N_("“{file}” goes until {day}: check its days, and the date of this computer.")
+                raise ImplausibleStatementError(message, file=file_name, day=format_short_date(section.last_on))
+            if (section.number, section.currency) not in accounts_by_key:
+                accounts_by_key[section.number, section.currency] = self._resolve_account(index, section)
+        self._accounts = [accounts_by_key[section.number, section.currency] for section in file.sections]
+        self._statements: dict[int, BankStatement] = {}
+        self._added = [0] * len(file.sections)
+        self._signs: set[bool] = set()
+
+    def import_lines(self, progress: Progress, duplicates_answer: str = "") -> tuple[StatementImportResult, ...]:
+        """Insert the new lines and return one result per section of the file. Can be cancelled.
+
+        ``duplicates_answer`` (``same`` or ``other``) decides on lines that share only their date and amount with stored
+        ones; ``UnansweredImportQuestionError`` is raised if it is needed but empty. Also raises
+        ``ImplausibleStatementError``.
+        """
+        sections = self._file.sections
+        total, done = sum(section.count for section in sections), 0
+        detectors = [
+            DuplicateLineDetector(self._unit.session, account, self._file.layout) for account in self._accounts
+        ]
+        totals_after_closing = [0] * len(sections)
+        for index, lines in chain(self._first_blocks, self._file.blocks):
+            if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
+                message = N_("“{file}” has amounts with cents, and “{name}” is kept in francs: check the file.")
+                raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].name)
+            progress.update(done, total, _("Reading the statement"))
+            done += len(lines)
+            totals_after_closing[index] += sum(
+                line.amount for line in lines if line.booked_on > (sections[index].closing_on or date.max)
+            )
+            self._signs.update(line.amount > 0 for line in lines if line.amount)
+            self._insert_lines(index, detectors[index].filter_new(lines, self._load_ids_by_fingerprint(index, lines)))
+        for detector in detectors:
+            detector.pair_deferred()
+            if conflict := detector.find_conflicting_order():
+                message = N_(
+                    "The order {order} of {day} came already in another export, with other amounts: it would "
+                    "count twice. Keep to one kind of export, or export only the days that are missing."
+                )
+                raise ImplausibleStatementError(
+                    message, order=conflict.reference, day=format_short_date(conflict.booked_on)
+                )
+        if not duplicates_answer and (
+            pairs := [pair for detector in detectors for pair in detector.iter_possible_duplicates()]
+        ):
+            raise UnansweredImportQuestionError(build_duplicates_question(pairs, self._accounts[0].currency))
+        for index, section in enumerate(sections):
+            rest = detectors[index].resolve_deferred(are_same=duplicates_answer == "same")
+            for refund in detectors[index].iter_refund_lines(section):
+                rest.append(refund)
+                section.count, section.total = section.count + 1, section.total + refund.amount
+                section.pending -= 1
+                section.first_on, section.last_on = section.first_on or refund.booked_on, refund.booked_on
+            # an account listed twice in the file defers each line twice
+            for start in range(0, len(rest), _BATCH_SIZE):
+                existing_ids = self._load_ids_by_fingerprint(index, block := rest[start : start + _BATCH_SIZE])
+                self._insert_lines(index, [line for line in block if line.fingerprint not in existing_ids])
+            if detectors[index].is_answered or not (section.count or section.refunded or self._is_known_balance(index)):
+                self._get_or_create_statement(index)
+            if (statement := self._statements.get(index)) is not None:
+                statement.shared = detectors[index].build_shared_lines()
+                # add the lines dated after the stated balance
+                if totals_after_closing[index] and statement.closing is not None:
+                    statement.closing, statement.closing_on = (
+                        statement.closing + _from_cents(totals_after_closing[index]),
+                        statement.last_on,
+                    )
+        return tuple(self._build_result(index, section) for index, section in enumerate(sections))
+
+    def _insert_lines(self, index: int, lines: Sequence[StatementLine]) -> None:
+        if lines:
+            foreign_keys = {
+                "account_id": self._accounts[index].id,
+                "statement_id": self._get_or_create_statement(index).id,
+            }
+            rows = [line._asdict() | foreign_keys | {"amount": _from_cents(line.amount)} for line in lines]
+            self._unit.insert_rows(BankLine, rows)
+            self._added[index] += len(lines)
+
+    def store_original(self, content: bytes) -> None:
+        """Store the original file for the accountant, if it added a statement and is not too large.
+
+        Website exports are not stored because they contain people's form answers.
+        """
+        if self._statements and not self._file.is_online and len(content) <= MAX_ATTACHMENT_SIZE:
+            kind = "application/octet-stream"
+            digest = store_attachment(self._unit.session, content, file_name=self._file_name, media_type=kind)
+            for statement in self._statements.values():
+                statement.digest = digest
+
+    def remember_answers(self, answers: Mapping[str, str]) -> None:
+        """Save the answers, and the chosen account if the file names none, for files of the same layout."""
+        row = self._layout or BankLayout(layout=self._file.layout, answers={})
+        is_named = any(section.number for section in self._file.sections)
+        account_id = row.account_id if is_named or self._chosen_account is None else self._chosen_account.id
+        saved_answers = {
+            **row.answers,
+            **{topic: answer for topic, answer in answers.items() if topic not in PER_FILE_QUESTIONS},
+        }
+        if len(self._signs) > 1:  # next month's file may hold credits only
+            saved_answers["signed"] = "yes"
+        if (row.account_id, row.answers) != (account_id, saved_answers):
+            row.account_id, row.answers = account_id, saved_answers
+            self._unit.add(row)
+
+    def _resolve_account(self, index: int, section: StatementSection) -> BankAccount:
+        """Find or create the account of a section. Raises ``AmbiguousAccountError`` if the user must choose."""
+        candidates = [
+            account
+            for account in (*self._existing_accounts, *self._new_accounts)
+            if _is_currency_compatible(account, section)
+        ]
+        if section.number:
+            same = (
+                account for account in candidates if account.number and is_same_account(account.number, section.number)
+            )
+            if (matching_account := next(same, None)) is not None:
+                return matching_account
+        if self._chosen_account is not None and len({other.number for other in self._file.sections}) == 1:
+            if not _is_currency_compatible(self._chosen_account, section):
+                message = N_("This statement is in {currency}, and “{name}” is not: add its account.")
+                raise AmbiguousAccountError(message, currency=section.currency, name=self._chosen_account.name)
+            self._chosen_account.number = self._chosen_account.number or section.number
+            return self._chosen_account
+        if (
+            not section.number
+            and not self._may_add_account
+            and (matching_account := self._infer_account(index, candidates)) is not None
+        ):
+            return matching_account
+        if not self._may_add_account:
+            names = format_list([account.name for account in self._existing_accounts[:_MAX_ACCOUNTS_SHOWN]])
+            if section.number:
+                raise AmbiguousAccountError(
+                    N_("This statement is of another account, {number}. Add it, or say which one it is: {names}."),
+                    number=section.number,
+                    names=names,
+                )
+            if len(self._existing_accounts) == 1:
+                raise AmbiguousAccountError(
+                    N_(
+                        "This file does not say its account, and does not go on from the statements of “{name}”. "
+                        "Is it of another account?"
+                    ),
+                    name=names,
+                )
+            raise AmbiguousAccountError(
+                N_("This file does not say which account it is of. Choose one: {names}."), names=names
+            )
+        self._new_accounts.append(self._unit.add(self._build_account(section)))
+        return self._new_accounts[-1]
+
+    def _infer_account(self, index: int, accounts: Sequence[BankAccount]) -> BankAccount | None:
+        """Return the single account that best fits a section without an account number, or None."""
+        usual = self._layout.account_id if self._layout else None
+        if self._file.is_online:  # each form has its own export
+            candidates = [account for account in accounts if account.id == usual] or accounts
+        else:
+            session, section, layout = self._unit.session, self._file.sections[index], self._file.layout
+            lines = [line for block_section, block in self._first_blocks if block_section == index for line in block]
+            fits = [
+                compute_account_fit(session, account, section, lines, None if account.id == usual else layout)
+                for account in accounts
+            ]
+            candidates = [
+                account
+                for account, account_fit in zip(accounts, fits, strict=True)
+                if AccountFit.DOUBTED < account_fit == max(fits)
+            ]
+        return candidates[0] if len(candidates) == 1 else None
+
+    def _build_account(self, section: StatementSection) -> BankAccount:
+        currency = section.currency or self._unit.session.scalar(select(Association.currency)) or ""
+        end = section.number[-4:]
+        name = "HelloAsso" if self._file.is_online else _("Account …{end}", end=end) if end else _("Bank account")
+        names = {account.name for account in (*self._existing_accounts, *self._new_accounts)}
+        if name in names:
+            others = (_("Account {number}", number=suffix) for suffix in chain([section.number] * bool(end), count(2)))
+            name = next(candidate for candidate in others if candidate not in names)
+        return BankAccount(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
+
+    def _load_ids_by_fingerprint(self, index: int, lines: Sequence[StatementLine]) -> dict[int, int]:
+        """Return the ids of those lines that are already stored, by fingerprint."""
+        same = BankLine.fingerprint.in_([line.fingerprint for line in lines])
+        query = select(BankLine.fingerprint, BankLine.id).where(BankLine.account_id == self._accounts[index].id, same)
+        return dict(self._unit.session.execute(query).all())
+
+    def _get_or_create_statement(self, index: int) -> BankStatement:
+        """Return the statement record of a section, creating it on first use."""
+        if index not in self._statements:
+            section = self._file.sections[index]
+            first_on = section.first_on or section.closing_on or self._unit.now.date()
+            self._statements[index] = self._unit.add(
+                BankStatement(
+                    account_id=self._accounts[index].id,
+                    file_name=self._file_name,
+                    layout=self._file.layout,
+                    first_on=first_on,
+                    last_on=section.last_on or first_on,
+                    line_count=section.count,
+                    total=_from_cents(section.total),
+                    opening=_from_optional_cents(section.opening),
+                    closing=_from_optional_cents(section.closing),
+                    closing_on=section.closing_on,
+                    unread_count=section.unread_count,
+                )
+            )
+        return self._statements[index]
+
+    def _is_known_balance(self, index: int) -> bool:
+        """Return whether another statement of the account has the same closing balance and date."""
+        section = self._file.sections[index]
+        query = select(BankStatement.id).where(
+            BankStatement.account_id == self._accounts[index].id,
+            BankStatement.closing == _from_optional_cents(section.closing),
+            BankStatement.closing_on == section.closing_on,
+        )
+        return self._unit.session.scalar(query.limit(1)) is not None
+
+    def _build_result(self, index: int, section: StatementSection) -> StatementImportResult:
+        return StatementImportResult(
+            account=self._accounts[index].name,
+            currency=self._accounts[index].currency,
+            first_on=section.first_on,
+            last_on=section.last_on,
+            line_count=section.count,
+            added_count=self._added[index],
+            total=_from_cents(section.total),
+            opening=_from_optional_cents(section.opening),
+            closing=_from_optional_cents(section.closing),
+            pending_count=section.pending,
+            foreign_count=section.foreign,
+            unread_count=section.unread_count,
+            unread=tuple((line, cell) for line, cell in section.unread),
+        )
+
+
+def _is_currency_compatible(account: BankAccount, section: StatementSection) -> bool:
+    return not section.currency or account.currency in ("", section.currency)
+
+
+def _from_cents(hundredths: int) -> Decimal:
+    return Decimal(hundredths).scaleb(-2)
+
+
+def _from_optional_cents(hundredths: int | None) -> Decimal | None:
+    return None if hundredths is None else _from_cents(hundredths)

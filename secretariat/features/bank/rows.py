@@ -1,0 +1,173 @@
+"""Define the read-only data of bank accounts, statements, lines and import results."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.features.bank.rules import StatementFinding
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal
+from secretariat.features.bank.rules.matching_input_types import BankMovement
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountRow:
+    """Describe a bank account with its line count and last known balance."""
+
+    id: int
+    name: str
+    number: str
+    currency: str
+    is_online: bool
+    line_count: int = 0
+    last_on: date | None = None
+    balance: Decimal | None = None
+    balance_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatementRow:
+    """Describe the statement of one account from one imported file."""
+
+    id: int
+    account_id: int
+    file_name: str
+    first_on: date
+    last_on: date
+    line_count: int
+    total: Decimal
+    opening: Decimal | None
+    closing: Decimal | None
+    closing_on: date | None
+    unread_count: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankLineRow:
+    """Describe one bank transaction; incoming amounts are positive."""
+
+    id: int
+    account: str
+    booked_on: date
+    amount: Decimal
+    currency: str
+    text: str
+    payer: str
+    iban: str
+    email: str
+    reference: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountFinding:
+    """Attach a statement issue to its account. For contradicting ``files``, ``line`` is only in the first."""
+
+    account: AccountRow
+    finding: StatementFinding
+    files: tuple[str, ...] = ()
+    line: BankMovement | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatementImportResult:
+    """Hold the import result for one account of a file: ``added_count`` of ``line_count`` lines were new.
+
+    ``unread`` lists the first unreadable lines as ``(position in the file, text)``.
+    """
+
+    account: str
+    currency: str
+    first_on: date | None
+    last_on: date | None
+    line_count: int
+    added_count: int
+    total: Decimal
+    opening: Decimal | None
+    closing: Decimal | None
+    pending_count: int
+    foreign_count: int
+    unread_count: int
+    unread: tuple[tuple[int, str], ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankImportResult:
+    """Hold the result of importing a bank file; ``is_written`` is false for a dry run."""
+
+    file_name: str
+    statements: tuple[StatementImportResult, ...]
+    is_doubled: bool
+    is_written: bool
+    findings: tuple[AccountFinding, ...] = ()
+    stale_on: date | None = None  # last date in the file, if so old that the file may be the wrong one
+
+    @property
+    def added_count(self) -> int:
+        return sum(statement.added_count for statement in self.statements)
+
+    @property
+    def line_count(self) -> int:
+        return sum(statement.line_count for statement in self.statements)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReconciliationLineRow:
+    """Describe an unmatched bank line with its ``proposals``, best first, or a matched one with its ``shares``.
+
+    ``counts_on`` is the later accounting date of a line dated in a locked period. ``is_locked`` is true once the match
+    can no longer change.
+    """
+
+    id: int
+    account_id: int
+    currency: str
+    line: BankMovement
+    proposals: tuple[BankMatchProposal, ...] = ()
+    shares: tuple[BankLineShare, ...] = ()
+    matched_by: str = ""
+    matched_on: date | None = None
+    is_remembered: bool = True
+    is_locked: bool = False
+    counts_on: date | None = None
+
+    @property
+    def is_certain(self) -> bool:
+        return bool(self.proposals) and self.proposals[0].is_certain
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankAccountDetail:
+    """Hold an account with its statements, oldest unmatched lines and latest matched lines.
+
+    For HelloAsso, ``paid_out_on`` is the date on which the bank received the latest file's total, less its ``fees``.
+    """
+
+    account: AccountRow
+    currency: str
+    statement: StatementRow | None
+    statements: tuple[StatementRow, ...]
+    waiting_count: int
+    unmatched: tuple[ReconciliationLineRow, ...]
+    matched: tuple[ReconciliationLineRow, ...]
+    findings: tuple[AccountFinding, ...]
+    has_two_balances: bool  # completeness can only be checked between two balances
+    paid_out_on: date | None
+    fees: tuple[Decimal, ...]
+
+    @property
+    def unknown_payer_lines(self) -> list[ReconciliationLineRow]:
+        """Return the unmatched HelloAsso orders whose payer is not recognised."""
+        return [row for row in self.unmatched if row.line.is_online and row.line.amount > 0 and not row.proposals]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankOverview:
+    """Hold the data of the bank page."""
+
+    accounts: tuple[BankAccountDetail, ...]
+    is_demonstration: bool = False
+
+    @property
+    def waiting_count(self) -> int:
+        return sum(account.waiting_count for account in self.accounts)

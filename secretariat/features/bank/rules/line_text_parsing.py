@@ -1,0 +1,241 @@
+"""Extract due references, member names and purpose keywords from the text of bank lines."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from decimal import Decimal
+from itertools import accumulate, pairwise, takewhile
+from typing import NamedTuple
+
+from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
+from secretariat.features.bank.rules import COMMON_BANK_WORDS
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.features.bank.rules.matching_input_types import BankMovement, MatchableMember
+from secretariat.features.dues.rules import PaymentMethod
+
+FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
+"""Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
+
+_TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
+_MAX_NAMES_PER_WORD = 40  # more common words are not indexed
+_REFERENCE = re.compile(r"(cot|fac|rem)[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
+_MONTHS_TEXT = "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"
+_MONTHS = frozenset(_MONTHS_TEXT.split())
+_STOP_WORDS_TEXT = (
+    "adhesion annuelle au aux cb chq cot cotis cotisation d de des du en et fac l la le les m mme motif n ref"
+)
+_STOP_WORDS = COMMON_BANK_WORDS | frozenset(_STOP_WORDS_TEXT.split())
+_BANK_PREFIX_WORDS = COMMON_BANK_WORDS | {"cb", "chq", "de", "impaye", "rem"}
+_INCOME_HINTS = (
+    (BankCategory.GRANT, re.compile(r"\bsubv")),
+    (BankCategory.GIFT, re.compile(r"\b(?:dons?|donations?|mecenat)\b")),
+    (BankCategory.EVENT, re.compile(r"\b(?:billet|repas|diner|dejeuner|soiree|gala\b|formation|stand\b|inscription)")),
+)
+_EXPENSE_HINTS = ((BankCategory.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
+_PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
+_DUES = re.compile(r"\b(?:cot\b|coti|adh)")
+_NOT_DUES = re.compile(r"dons?|donations?|mecen\w+|sponso\w*|parrainages?|partenariats?|formations?|stages?")
+_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
+_CAMPAIGN_HEADINGS = (
+    (None, re.compile(r"adh|membership")),
+    (BankCategory.GIFT, re.compile(r"\bdon|crowdfunding|financement participatif")),
+    (BankCategory.EVENT, re.compile(r"billet|even")),
+)
+BOUNCE_PATTERN = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
+REFUND_PATTERN = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
+INVOICE_PATTERN = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
+DIRECT_DEBIT_PATTERN = re.compile(r"\b(?:prlv|prelevement)\b")
+CHEQUE_PATTERN = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
+MEMBERSHIP_PATTERN = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
+TICKET_PATTERN = re.compile(r"\bbillet (\S+)$")
+PAYOUT_PATTERN = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
+_METHOD_PATTERNS = (
+    (PaymentMethod.TRANSFER, re.compile(r"\bvir(?:t|ement)?\b")),
+    (PaymentMethod.CHEQUE, re.compile(r"\b(?:chq|cheques?)\b")),
+    (PaymentMethod.CARD, re.compile(r"\b(?:cb|cartes?|tpe)\b")),
+    (PaymentMethod.CASH, re.compile(r"\b(?:esp|especes?|numeraire|versement|vrst)\b")),
+    (PaymentMethod.CHEQUE, CHEQUE_PATTERN),
+)
+
+
+def detect_payment_method(text: str) -> PaymentMethod:
+    """Detect the payment method from a bank line's text; ``UNKNOWN`` if no keyword is found."""
+    folded = normalize(text)
+    return next((method for method, pattern in _METHOD_PATTERNS if pattern.search(folded)), PaymentMethod.UNKNOWN)
+
+
+def extract_references(folded: str) -> list[str]:
+    """Extract due, invoice and deposit slip references from normalised text, in the form ``cot20270042``."""
+    return ["".join(groups) for groups in _REFERENCE.findall(folded)]
+
+
+def split_bank_prefix(text: str) -> tuple[str, str]:
+    """Split a bank line's text into ``(generic bank prefix, rest)``; ``(text, "")`` if either is missing."""
+    tokens = text.split()
+    index = next((index for index, word in enumerate(tokens) if normalize(word) not in _BANK_PREFIX_WORDS), 0) or len(
+        tokens
+    )
+    return " ".join(tokens[:index]), " ".join(tokens[index:])
+
+
+def extract_payer_name(line: BankMovement) -> str:
+    """Extract the payer's name from a bank line.
+
+    For example, « VIR SEPA RECU CASSIN SA COTISATIONS 2027 » gives « CASSIN SA ».
+    """
+    tokens = (split_bank_prefix(line.text)[1] or line.text).split()
+    name = takewhile(lambda word: not _PURPOSE.match(normalize(word)), tokens)
+    return line.payer or " ".join(name) or line.text
+
+
+def are_line_texts_compatible(one: str, other: str) -> bool:
+    """Return whether two texts may describe the same transaction.
+
+    That is so if they share a distinctive word, or if either has none.
+    """
+    first, second = (
+        {word for word in split_words(normalize(text)) if len(word) > 2 and not _is_generic_word(word)}
+        | set(extract_references(normalize(text)))
+        for text in (one, other)
+    )
+    return not first or not second or not first.isdisjoint(second)
+
+
+def _is_generic_word(word: str) -> bool:
+    return word in _STOP_WORDS or word in _MONTHS or word in ("sas", "sarl") or bool(_PURPOSE.match(word))
+
+
+def normalize_payer_identifier(text: str) -> str:
+    """Normalise an IBAN or an e-mail address for comparison."""
+    return text.replace(" ", "").casefold()
+
+
+class ParsedBankLine:
+    """Hold the words, references and hints parsed from one bank line.
+
+    ``key`` identifies the text regardless of month and numbers; it is empty if the text has only generic words.
+    """
+
+    def __init__(self, line: BankMovement) -> None:
+        self.line = line
+        payer, text = normalize(line.payer), normalize(line.text)
+        self.folded = text if payer in text else f"{payer} {text}"
+        self.words = split_words(self.folded)
+        self.references = extract_references(f"{self.folded} {normalize(line.reference)}")
+        self.identifiers = [
+            normalize_payer_identifier(identifier) for identifier in (line.iban, line.email) if identifier
+        ]
+        key_words = [word for word in self.words if word.isalpha() and word not in _MONTHS]
+        self.key = "" if _STOP_WORDS.issuperset(key_words) else " ".join(key_words)
+        self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
+        hints = _INCOME_HINTS if line.amount > 0 else _EXPENSE_HINTS
+        self.hint = next(
+            ((heading, match[0]) for heading, pattern in hints if (match := pattern.search(self.folded))), None
+        )
+        campaign = _CAMPAIGN_TYPE.search(line.text) if line.is_online else None
+        self.campaign_type = campaign[1] if campaign else ""
+        self.extra_gift = Decimal(campaign[2].replace(",", ".") if campaign and campaign[2] else 0)
+
+    @property
+    def campaign_heading(self) -> BankCategory | None:
+        """Return the category for the HelloAsso campaign type; None for a membership or a line without a type."""
+        if not self.campaign_type:
+            return None
+        folded = normalize(self.campaign_type)
+        return next((heading for heading, pattern in _CAMPAIGN_HEADINGS if pattern.search(folded)), BankCategory.OTHER)
+
+    def is_gift_only(self, name_match: PayerNameMatch | None) -> bool:
+        """Return whether the line mentions a gift, but neither dues nor a due reference."""
+        if self.hint is None or self.hint[0] is not BankCategory.GIFT or self.campaign_type:
+            return False
+        return self.has_other_purpose(name_match) and not (self.references or _DUES.search(self.folded))
+
+    def has_other_purpose(self, name_match: PayerNameMatch | None) -> bool:
+        """Return whether the line mentions a gift, sponsoring or training outside the member's name."""
+        name_indexes = name_match.word_indexes if name_match else frozenset()
+        return any(_NOT_DUES.fullmatch(word) for index, word in enumerate(self.words) if index not in name_indexes)
+
+    def mentions(self, payer: str) -> bool:
+        """Return whether the line contains all the distinctive words of a payer's name."""
+        return is_named_in(sort_name(payer), self.folded, _STOP_WORDS)
+
+
+class PayerNameMatch(NamedTuple):
+    """Hold a member name found in a bank line, its score and the indexes of the matching words."""
+
+    score: int
+    name: str
+    word_indexes: frozenset[int]
+
+
+class _IndexedName(NamedTuple):
+    party_id: int
+    written: str
+    distinctive_words: tuple[str, ...]
+    key: str
+    score: int
+
+
+class MemberNameIndex:
+    """Find member names in a bank line, in a time independent of the number of members."""
+
+    def __init__(self, members: Iterable[MatchableMember]) -> None:
+        by_word: defaultdict[str, list[_IndexedName]] = defaultdict(list)
+        for member in members:
+            own_names = ((name, FULL_NAME_SCORE) for name in (member.name, member.short_name) if name)
+            for written, score in (*own_names, *((name, CONTACT_NAME_SCORE) for name in member.people)):
+                parts = split_words(sort_name(written))
+                if distinctive_words := tuple(word for word in parts if word not in _STOP_WORDS):
+                    name = _IndexedName(member.id, written, distinctive_words, "".join(parts), score)
+                    for word in {*distinctive_words, name.key, *map("".join, pairwise(parts))}:
+                        by_word[word].append(name)
+        self._by_word = {word: names for word, names in by_word.items() if len(names) <= _MAX_NAMES_PER_WORD}
+
+    def find_matches(self, parsed: ParsedBankLine) -> dict[int, PayerNameMatch]:
+        """Return the best name match in a bank line for each member, by party id.
+
+        Matches covered by a longer name are dropped: « ORME CONSEIL » does not also match Orme.
+        """
+        sought = (*parsed.words, *map("".join, pairwise(parsed.words)))
+        names = dict.fromkeys(name for word in sought for name in self._by_word.get(word, ()))
+        best: dict[int, PayerNameMatch] = {}
+        for party_id, name_match in _iter_name_matches(names, parsed.words):
+            if party_id not in best or name_match.score > best[party_id].score:
+                best[party_id] = name_match
+        sure = [match.word_indexes for match in best.values() if match.score > PARTIAL_NAME_SCORE]
+        return {
+            party_id: match
+            for party_id, match in best.items()
+            if not any(
+                match.word_indexes < other or (match.score <= PARTIAL_NAME_SCORE and match.word_indexes & other)
+                for other in sure
+            )
+        }
+
+
+def _iter_name_matches(names: Iterable[_IndexedName], tokens: tuple[str, ...]) -> Iterator[tuple[int, PayerNameMatch]]:
+    joined, starts = "".join(tokens), [0, *accumulate(map(len, tokens))]
+    ends = {start: index for index, start in enumerate(starts)}
+    word_indexes = {word: index for index, word in enumerate(tokens)}
+    for name in names:
+        begins = joined.rfind(name.key[:_TRUNCATED_NAME_LENGTH])
+        if begins in ends:
+            fits = [
+                index for start, index in ends.items() if start > begins and name.key.startswith(joined[begins:start])
+            ]
+            length = starts[fits[-1]] - begins if fits else 0
+            if length == len(name.key) or length >= _TRUNCATED_NAME_LENGTH:
+                score = name.score if length == len(name.key) else min(name.score, TRUNCATED_NAME_SCORE)
+                yield name.party_id, PayerNameMatch(score, name.written, frozenset(range(ends[begins], fits[-1])))
+                continue
+        present_words = [word for word in name.distinctive_words if word in word_indexes]
+        is_all = len(present_words) == len(name.distinctive_words)
+        is_half = 2 * sum(map(len, present_words)) >= sum(map(len, name.distinctive_words))
+        if is_all or (name.score == FULL_NAME_SCORE and (is_half or name.distinctive_words[0] in word_indexes)):
+            score = name.score if is_all else PARTIAL_NAME_SCORE
+            yield (
+                name.party_id,
+                PayerNameMatch(score, name.written, frozenset(word_indexes[word] for word in present_words)),
+            )

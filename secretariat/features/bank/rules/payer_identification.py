@@ -1,0 +1,166 @@
+"""Identify the members behind a bank line by due reference, known payer, name or company group."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from datetime import date
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.rules.line_text_parsing import (
+    CONTACT_NAME_SCORE,
+    FULL_NAME_SCORE,
+    PARTIAL_NAME_SCORE,
+    TRUNCATED_NAME_SCORE,
+    MemberNameIndex,
+    ParsedBankLine,
+    PayerNameMatch,
+    extract_references,
+    normalize_payer_identifier,
+)
+from secretariat.features.bank.rules.match_proposal_types import CERTAIN_SCORE, Clue, ClueTopic
+from secretariat.features.bank.rules.matching_input_types import MatchableDue, MatchingContext
+
+_IDENTIFIER_SCORE, _USUAL_PAYER_SCORE, _QUOTED_SCORE, _GROUP_SCORE, _MISQUOTED_SCORE = 88, 84, 82, 66, 72
+_CONFIRMATION_BONUS, _BENEFICIARY_BONUS = 3, 7
+_MAX_MEMBERS = 12  # per payer or per group
+_NAME_MESSAGES = {
+    FULL_NAME_SCORE: N_("“{name}” is in the text"),
+    TRUNCATED_NAME_SCORE: N_("“{name}”, cut short by the bank"),
+    CONTACT_NAME_SCORE: N_("{name} is one of its contacts"),
+    PARTIAL_NAME_SCORE: N_("looks like “{name}”"),
+}
+
+
+@dataclass(slots=True)
+class MemberCandidate:
+    """Hold the evidence linking a bank line to one member; ``is_identified`` means by IBAN or e-mail."""
+
+    party_id: int
+    quoted: list[MatchableDue] = field(default_factory=list)
+    name_match: PayerNameMatch | None = None
+    is_identified: bool = False
+    paid_on: date | None = None
+    is_chosen: bool = False
+    relative: str = ""
+    score: int = 0
+
+    @property
+    def is_payer(self) -> bool:
+        """Return whether there is evidence for this member beyond a reference, which may be mistyped."""
+        is_named = self.name_match is not None and self.name_match.score > PARTIAL_NAME_SCORE
+        return is_named or self.is_identified or self.is_chosen or self.paid_on is not None
+
+    @property
+    def clues(self) -> tuple[Clue, ...]:
+        """List the payer and name evidence for or against this member being behind the bank line."""
+        clues = []
+        if self.is_chosen:
+            clues.append(Clue(ClueTopic.PAYER, "for", N_("chosen by you")))
+        elif self.paid_on is not None:
+            clues.append(Clue(ClueTopic.PAYER, "for", N_("paid for it before, on {day}"), {"day": self.paid_on}))
+        elif self.is_identified:
+            clues.append(Clue(ClueTopic.PAYER, "for", N_("is in the member’s record")))
+        elif self.relative:
+            clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same group as {name}"), {"name": self.relative}))
+        if self.name_match is not None:
+            score, name, _indexes = self.name_match
+            clues.append(
+                Clue(
+                    ClueTopic.NAME,
+                    "for" if score > PARTIAL_NAME_SCORE else "open",
+                    _NAME_MESSAGES[score],
+                    {"name": name},
+                )
+            )
+        return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("never seen for this member")),)
+
+
+class PayerIndex:
+    """Index members by due reference, name, IBAN, e-mail, usual payer text and group."""
+
+    def __init__(self, context: MatchingContext) -> None:
+        self.members = {member.id: member for member in context.members}
+        self._names = MemberNameIndex(context.members)
+        self._dues_by_reference = {
+            key: due for due in context.dues for key in extract_references(normalize(f"{due.reference} {due.invoice}"))
+        }
+        self._by_identifier: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
+        self._by_payer_key: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
+        self._groups: defaultdict[int, list[int]] = defaultdict(list)
+        for member in context.members:
+            self._groups[member.parent_id or member.id].append(member.id)
+            for identifier in filter(None, member.identifiers):
+                self._by_identifier[normalize_payer_identifier(identifier)][member.id] = None
+        for past_match in context.lessons:
+            if past_match.party_ids:
+                parsed, paid = (
+                    ParsedBankLine(past_match.line),
+                    dict.fromkeys(past_match.party_ids, past_match.line.booked_on),
+                )
+                for identifier in parsed.identifiers:
+                    self._by_identifier[identifier].update(paid)
+                if parsed.payer_key:
+                    self._by_payer_key[parsed.payer_key].update(paid)
+
+    def find_candidates(self, parsed: ParsedBankLine) -> list[MemberCandidate]:
+        """Return the members that a bank line may concern, most likely first."""
+        candidates: dict[int, MemberCandidate] = {}
+
+        def get_candidate(party_id: int) -> MemberCandidate:
+            return candidates.setdefault(party_id, MemberCandidate(party_id))
+
+        for due in dict.fromkeys(
+            self._dues_by_reference[reference]
+            for reference in parsed.references
+            if reference in self._dues_by_reference
+        ):
+            get_candidate(due.party_id).quoted.append(due)
+        for party_id, name_match in self._names.find_matches(parsed).items():
+            get_candidate(party_id).name_match = name_match
+        identified = [
+            self._by_identifier[identifier] for identifier in parsed.identifiers if identifier in self._by_identifier
+        ]
+        for paid in identified or [self._by_payer_key.get(parsed.payer_key, {})]:
+            for party_id, paid_on in paid.items() if len(paid) <= _MAX_MEMBERS else ():
+                get_candidate(party_id).paid_on, get_candidate(party_id).is_identified = paid_on, bool(identified)
+        candidates = {party_id: candidate for party_id, candidate in candidates.items() if party_id in self.members}
+        payers = [candidate for candidate in candidates.values() if candidate.is_payer]
+        for payer in payers:
+            member = self.members[payer.party_id]
+            group = self._groups[member.parent_id or member.id]
+            for party_id in group if len(group) <= _MAX_MEMBERS else ():
+                if party_id != member.id:
+                    get_candidate(party_id).relative = member.name
+        named = [candidate.name_match.word_indexes for candidate in payers if candidate.name_match is not None]
+        for candidate in candidates.values():
+            candidate.score = _score_candidate(candidate, named, has_payer=bool(payers))
+        return sorted(candidates.values(), key=lambda item: (-item.score, item.party_id))[:_MAX_MEMBERS]
+
+
+def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[int]], *, has_payer: bool) -> int:
+    """Score a candidate by its best evidence, plus a small bonus for each other piece.
+
+    A member named after another one in the text is taken to be the beneficiary.
+    """
+    is_misquoted = has_payer and not (candidate.is_payer or candidate.relative)
+    scores = [
+        _IDENTIFIER_SCORE
+        if candidate.is_identified
+        else _USUAL_PAYER_SCORE
+        if candidate.paid_on
+        else _GROUP_SCORE
+        if candidate.relative
+        else 0,
+        candidate.name_match.score if candidate.name_match else 0,
+        0 if not candidate.quoted else _MISQUOTED_SCORE if is_misquoted else _QUOTED_SCORE,
+    ]
+    score = max(scores) + _CONFIRMATION_BONUS * (sum(map(bool, scores)) - 1)
+    if (
+        candidate.name_match
+        and candidate.name_match.score > PARTIAL_NAME_SCORE
+        and any(max(other) < min(candidate.name_match.word_indexes) for other in name_indexes)
+    ):
+        score += _BENEFICIARY_BONUS
+    return min(score, CERTAIN_SCORE - 1)

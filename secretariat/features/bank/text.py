@@ -1,0 +1,220 @@
+"""Format messages about bank statement imports, matches and proposals."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_list,
+    format_money,
+    format_month_year,
+    format_short_date,
+)
+from secretariat.core.money import EUR, XPF, Currency
+from secretariat.features.bank.rows import AccountFinding, BankImportResult, StatementImportResult
+from secretariat.features.bank.rules import FindingKind
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.rules.match_proposal_types import (
+    BankLineShare,
+    BankMatchProposal,
+    Clue,
+    MatchProof,
+    merge_ticket_shares,
+)
+from secretariat.features.bank.rules.matching_input_types import BankMovement
+from secretariat.formats.statements.statement_types import StatementQuestion
+
+QUESTIONS = {
+    "column": N_("Which column holds the amounts?"),
+    "sign": N_("Did this money come in, or was it spent?"),
+    "days": N_("How are the days written?"),
+    "fees": N_("Are the fees counted in the amounts?"),
+    "state": N_("Did the money of these lines really move?"),
+    "bare": N_("Is this a balance, or money that moved?"),
+    "end": N_("The file seems to be cut off. Is its last line whole?"),
+    "twins": N_("Same day, same amount, but another name: is it the same movement?"),
+}
+"""Questions asked during an import, by topic."""
+PER_FILE_QUESTIONS = frozenset(("bare", "end", "twins"))
+"""Topics of the questions whose answers are not remembered for later files."""
+_MAX_DUPLICATES_SHOWN = 8
+
+
+def format_bank_amount(amount: Decimal, code: str) -> str:
+    """Format an amount in a bank account's currency, which may be any currency code."""
+    currency = get_input_currency(code)
+    return format_money(
+        amount, currency if code in ("", currency.code) else Currency(code=code, decimals=2, symbol=code)
+    )
+
+
+def get_input_currency(code: str) -> Currency:
+    """Return the currency used to enter an account's amounts: XPF (no decimals), else EUR (two decimals)."""
+    return XPF if code == XPF.code else EUR
+
+
+def format_statement_issue(account_finding: AccountFinding) -> str:
+    """Describe a gap, balance mismatch or contradiction in an account's statements."""
+    finding = account_finding.finding
+    first, last = format_short_date(finding.first_on), format_short_date(finding.last_on)
+    amount = format_bank_amount(finding.amount, account_finding.account.currency) if finding.amount is not None else ""
+    if finding.kind is FindingKind.SUM:
+        return _(
+            "The file from {first} to {last} is off by {amount}: lines are missing.",
+            first=first,
+            last=last,
+            amount=amount,
+        )
+    if account_finding.line is not None:
+        return _(
+            "“{file}” has a line that “{other}” has not: {text}, {amount} on {day}. Remove the wrong file.",
+            file=account_finding.files[0],
+            other=account_finding.files[1],
+            text=account_finding.line.text,
+            day=format_short_date(account_finding.line.booked_on),
+            amount=format_bank_amount(account_finding.line.amount, account_finding.account.currency),
+        )
+    if finding.kind is FindingKind.DIFFERENT:
+        return _("Two statements disagree from {first} to {last}", first=first, last=last) + "."
+    if finding.first_on == finding.last_on:
+        message = _("Something is missing before {day}", day=first)
+    else:
+        days = (finding.last_on - finding.first_on).days + 1
+        message = ngettext(
+            "{count} day is missing: {first}",
+            "{count} days are missing: from {first} to {last}",
+            days,
+            first=first,
+            last=last,
+        )
+    return _("{said}, and the balance differs by {amount}.", said=message, amount=amount) if amount else f"{message}."
+
+
+def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currency: str) -> StatementQuestion:
+    """Build the question whether new bank lines duplicate stored lines of the same date and amount.
+
+    ``pairs`` holds each new line with the text of the stored one.
+    """
+    examples = "\n".join(
+        _(
+            "{day}, {amount}: “{text}” here, “{known}” before",
+            day=format_short_date(line.booked_on),
+            text=line.text,
+            amount=format_bank_amount(line.amount, currency),
+            known=stored_text,
+        )
+        for line, stored_text in pairs[:_MAX_DUPLICATES_SHOWN]
+    )
+    other = ngettext("It is another movement: add it", "They are {count} other movements: add them", len(pairs))
+    same = ngettext("It is the same, worded otherwise", "They are the same {count}, worded otherwise", len(pairs))
+    return StatementQuestion("twins", (("other", other), ("same", same)), examples)
+
+
+def format_bank_import_result(result: BankImportResult) -> str:
+    """Summarise how many lines of an imported file were new, with a warning if the file is very old."""
+    existing_count = result.line_count - result.added_count
+    if not result.added_count:
+        return ngettext(
+            "Nothing new: this line is there already.",
+            "Nothing new: these {count} lines are there already.",
+            existing_count,
+        )
+    message = ngettext("{count} new line", "{count} new lines", result.added_count)
+    if existing_count:
+        message += ngettext(", {count} was there already", ", {count} were there already", existing_count)
+    if result.stale_on is not None:
+        warning = _("This file ends on {day}: if it is the wrong one, undo.", day=format_date(result.stale_on))
+        return f"{message}. {warning}"
+    return f"{message}."
+
+
+def format_skipped_line_notices(statements: Sequence[StatementImportResult]) -> list[str]:
+    """Return messages about the lines that an import skipped as pending or in a foreign currency."""
+    pending, foreign = (
+        sum(statement.pending_count for statement in statements),
+        sum(statement.foreign_count for statement in statements),
+    )
+    messages = (
+        ngettext(
+            "{count} line that is pending, refused or refunded was left out.",
+            "{count} lines that are pending, refused or refunded were left out.",
+            pending,
+        ),
+        ngettext(
+            "{count} line in another currency was left out.",
+            "{count} lines in another currency were left out.",
+            foreign,
+        ),
+    )
+    return [text for text, count in zip(messages, (pending, foreign), strict=True) if count]
+
+
+def format_match_clue(clue: Clue, currency: str) -> str:
+    """Translate a match clue, formatting the amounts and dates in it."""
+
+    def format_value(value: object) -> object:
+        if isinstance(value, tuple):
+            return " + ".join(format_bank_amount(amount, currency) for amount in value)
+        if isinstance(value, date):
+            return format_date(value)
+        return format_bank_amount(value, currency) if isinstance(value, Decimal) else value
+
+    return _(clue.message, **{name: format_value(value) for name, value in clue.values.items()})
+
+
+def format_match_proof(proposal: BankMatchProposal) -> str:
+    """Return the label explaining why a proposal is certain; empty if it has no proof."""
+    if proposal.proof is MatchProof.HABIT:
+        return _(proposal.proof.label, month=format_month_year(proposal.clues[0].values["day"]).rpartition(" ")[0])
+    return _(proposal.proof.label) if proposal.proof else ""
+
+
+def format_share_labels(share: BankLineShare) -> tuple[str, str]:
+    """Return ``(title, detail)`` for a share of a bank line, e.g. the member's name and the due paid."""
+    if share.heading is not None:
+        direction = _("Money in") if share.amount > 0 else _("Expense")
+        shows_category = share.label and share.heading is not BankCategory.OTHER
+        return share.label or _(share.heading.label), _(share.heading.label) if shows_category else direction
+    if share.kind is MatchKind.SLIP:
+        return _("Slip {number}", number=share.number), _("Cheques brought to the bank")
+    if share.kind is MatchKind.IGNORED:
+        return pgettext("bank line", "Ignored"), ""
+    if share.kind is MatchKind.CREDIT:
+        return share.name, _("Credit of {number} refunded", number=share.number)
+    if share.kind is not MatchKind.PAYMENT:
+        message = _("{number} came back unpaid") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
+        return share.name, message.format(number=share.number)
+    if share.payment_id is not None:
+        return share.name, _("Payment {number}", number=share.number)
+    if share.is_called:
+        return share.name, _("First dues, called now")
+    return share.name, _("Dues {number}", number=share.number) if share.due_id else _("Kept as credit")
+
+
+def format_shares_summary(shares: Sequence[BankLineShare]) -> str:
+    """Describe all the shares of a bank line on one line."""
+    return " + ".join(" · ".join(filter(None, format_share_labels(share))) for share in merge_ticket_shares(shares))
+
+
+def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare], currency: str) -> str:
+    """Return the confirmation shown after one bank line was matched."""
+    first, amount = shares[0], format_bank_amount(abs(line.amount), currency)
+    if first.kind is MatchKind.BOUNCE:
+        amount = format_bank_amount(-first.amount, currency)
+        return _("The payment of {name} came back: {amount} are owed again.", name=first.name, amount=amount)
+    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT):
+        return _("{amount} refunded to {name}", amount=amount, name=first.name) + "."
+    if first.kind is MatchKind.IGNORED:
+        return _("Line of {amount} ignored: it stays in the list.", amount=amount)
+    names = format_list(list(dict.fromkeys(format_share_labels(share)[0] for share in shares)))
+    return _("{amount} noted: {names}.", amount=amount, names=names)
+
+
+def format_accepted_lines(count: int, total: Decimal, currency: str) -> str:
+    """Format the number and total of accepted bank lines, e.g. « 41 lignes acceptées, 13 914,22 € »."""
+    amount = format_bank_amount(total, currency)
+    return ngettext("{count} line accepted, {amount}", "{count} lines accepted, {amount}", count, amount=amount)

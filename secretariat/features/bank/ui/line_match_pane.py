@@ -1,0 +1,382 @@
+"""Show one bank line with its proposals and manual matching controls, or with its existing match."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.rules.match_proposal_types import (
+    BankLineShare,
+    BankMatchProposal,
+    build_category_share,
+    merge_ticket_shares,
+    needs_explicit_choice,
+)
+from secretariat.features.bank.text import format_bank_amount, get_input_currency
+from secretariat.features.bank.ui.auto_matches import build_key_hints
+from secretariat.features.bank.ui.match_proposal_card import ProposalCard, build_share_row
+from secretariat.features.bank.ui.split_editor import LineSplitCard
+from secretariat.features.dues.rows import PayerRow
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    make_placeholder_edit,
+    make_stack,
+    row,
+    show_added_widgets,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_CATEGORY_ICONS = {
+    BankCategory.GRANT: "bank",
+    BankCategory.EVENT: "calendar",
+    BankCategory.GIFT: "star",
+    BankCategory.FEES: "card",
+}
+_UNSHIFTED = "&é\"'("  # the keys 1 to 5 without Shift on a French keyboard
+
+
+class LineMatchPane(Panel):
+    """Let the user match one bank line.
+
+    ``match_requested`` carries the row and its shares, and ``step_requested`` -1 or 1. ``editing_finished`` is emitted
+    when text entry ends.
+    """
+
+    match_requested = Signal(object, object)
+    unmatch_requested = Signal(object)
+    forget_requested = Signal(object)
+    step_requested = Signal(int)
+    editing_finished = Signal()
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("window", margins=(0, 12, 0, 12), spacing=8)
+        self._context, self._is_read_only = context, context.opened.store.is_read_only
+        self.row: ReconciliationLineRow | None = None
+        self.proposals: Sequence[BankMatchProposal] = ()
+        self.split_card: LineSplitCard | None = None
+        self._payers: Sequence[PayerRow] = ()
+        self._rank: int | None = None
+        self._visible_cards: Sequence[QWidget] = ()
+        self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.setAccessibleName(_("Line of the bank"))
+        self.title = label("", "sub")
+        self._text, self._subtitle = label("", "strong", wrap=True), label("", "small", wrap=True)
+        self._amount, self.problem, self._cards = label("", "fig"), ResultStrip("bad"), column(spacing=10)
+        summary_panel = Panel("soft", margins=(16, 8, 16, 8))
+        summary_panel.add(
+            row(ThemedIcon("bank"), (column(self._text, self._subtitle, spacing=0), 1), self._amount, spacing=14)
+        )
+        self._manual_card = self._build_manual_card()
+        parts = (self.problem, self._cards, self._manual_card, (QWidget(), 100))
+        self._content = wrap_layout(column(*parts, spacing=10, margins=(24, 0)))
+        self._scroll = ScrollColumn(self._content)
+        self._keys = pgettext("keys of Grant, Event, Gift, Bank fees, Other", "GEDFO")
+        self._hints = make_stack(
+            build_key_hints(
+                ("↑ ↓", _("line")),
+                ("1–5", _("choose")),
+                ("Return", _("match")),
+                ("N", _("no dues")),
+                ("I", _("ignore")),
+                ("Ctrl+Z", _("undo")),
+            ),
+            build_key_hints(
+                *zip(
+                    self._keys, (_(category.label) for category in (*_CATEGORY_ICONS, BankCategory.OTHER)), strict=True
+                )
+            ),
+        )
+        steps = (
+            icon_button(icon, name, on=partial(self.step_requested.emit, by), repeatable=True)
+            for icon, name, by in (("up", _("Previous line"), -1), ("down", _("Next line"), 1))
+        )
+        self._head = wrap_layout(row(self.title, None, *steps, margins=(24, 0)))
+        self.add(self._head, row(summary_panel, margins=(24, 0)), (self._scroll, 1), row(self._hints, margins=(24, 0)))
+
+    def _build_manual_card(self) -> CardPanel:
+        self.member = with_accessible_name(PayerEdit(), _("Another member"))
+        self.member.setPlaceholderText(_("Another member: name or number"))
+        self.member.value_changed.connect(self._on_member_chosen)
+        self.description = make_placeholder_edit(_("What it is: rent, insurance…"))
+        self.description.returnPressed.connect(self._categorise_as_other)
+        transfer = button(_(BankCategory.TRANSFER.label), on=partial(self._categorise, BankCategory.TRANSFER))
+        self._other = wrap_layout(
+            row((self.description, 1), button(_("Class it"), on=self._categorise_as_other), transfer)
+        )
+        self.category_buttons = {
+            category: button(_(category.label), icon=icon, on=partial(self._categorise, category), compact=True)
+            for category, icon in _CATEGORY_ICONS.items()
+        }
+        buttons = [*self.category_buttons.values(), button(_("Other…"), on=self._show_description_field, compact=True)]
+        card = CardPanel(spacing=8, margins=(16, 10, 16, 12))
+        card.add(
+            row(
+                label(_("Something else"), "strong"),
+                None,
+                button(_("Share otherwise"), "link", icon="split", on=self._open_split_editor, compact=True),
+                KeyCap("R"),
+                button(_("Ignore"), "link", on=self._ignore, compact=True),
+                KeyCap("I"),
+            ),
+            row((self.member, 1), KeyCap("/")),
+            row(label(_("No dues:"), "small"), *buttons, None, spacing=6),
+            self._other,
+        )
+        return card
+
+    # Display
+
+    def set_payers(self, payers: Sequence[PayerRow]) -> None:
+        """Set the members offered by the payer search field."""
+        self._payers = payers
+        self.member.set_payers(payers)
+
+    def set_narrow(self, is_narrow: bool) -> None:
+        """Switch the narrow layout, in which notices cover the key hints rather than the clues."""
+        self._hints.setProperty("is_needed", not is_narrow)
+        self.content.setContentsMargins(0, 0 if is_narrow else 12, 0, 12)
+
+    def show_row(self, line: ReconciliationLineRow, title: str) -> None:
+        """Show a bank line, keeping the user's input if it is still the same unmatched line."""
+        before, self.row = self.row, line
+        self.title.setText(title)
+        is_same = before is not None and (before.id, before.shares, before.is_locked) == (
+            line.id,
+            line.shares,
+            line.is_locked,
+        )
+        if before == line or (is_same and (self.split_card is not None or self.member.text())):
+            return
+        if not is_same:
+            self.problem.set_result("bad", "")
+            self.member.set_value(None)
+            self.description.clear()
+            self._other.hide()
+            self._hints.setCurrentIndex(0)
+        movement = line.line
+        for heading, category_button in self.category_buttons.items():
+            category_button.setVisible(heading.allows_amount(movement.amount))
+        self._text.setText(movement.text)
+        self._subtitle.setText(
+            " · ".join(filter(None, (format_date(movement.booked_on), movement.payer, movement.email, movement.iban)))
+        )
+        self._amount.setText(format_bank_amount(movement.amount, line.currency))
+        self._show_proposals(line.proposals)
+
+    def show_error(self, error: UserError) -> None:
+        """Show an error in the split editor if it is open, otherwise in this pane."""
+        (self.split_card or self).problem.set_result("bad", str(error))
+
+    @property
+    def _is_editable(self) -> bool:
+        return self.row is not None and not (self.row.shares or self.row.is_locked or self._is_read_only)
+
+    def _show_proposals(self, proposals: Sequence[BankMatchProposal], rank: int | None = None) -> None:
+        """Show the proposals and select the one at ``rank``, by default the first.
+
+        A doubtful proposal is not preselected, because users press Enter in quick succession.
+        """
+        assert self.row is not None
+        if rank is None and not needs_explicit_choice(proposals):
+            rank = 0
+        self.proposals, self._rank, self.split_card = proposals, rank, None
+        cards: list[QWidget] = [self._build_matched_card(self.row)] if self.row.shares else []
+        for index, proposal in enumerate(proposals):
+            card = ProposalCard(
+                proposal, self.row.currency, index + 1, self._build_match_button() if index == rank else None
+            )
+            card.chosen.connect(partial(self._select_proposal, index))
+            cards.append(card)
+        if self.row.is_locked:
+            cards.append(ResultStrip("neutral", _("This line is in a locked period: it no longer changes.")))
+        elif self.row.counts_on is not None:
+            message = _(
+                "This line is of a locked period: what it is counts on {day}.", day=format_date(self.row.counts_on)
+            )
+            cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", message))
+        if rank is None and self._is_editable:
+            message = _("Nothing tells enough what this line is: choose with its key, or say something else below.")
+            if proposals and proposals[0].lacks_payments:
+                message = _(
+                    "Import the payments of HelloAsso first (Ctrl+I): without them, whoever paid there is still "
+                    "shown as owing. To go on without them, press 1."
+                )
+            cards.insert(0, ResultStrip("warn", message))
+        self._set_cards(*cards)
+        self._manual_card.setVisible(self._is_editable)
+        self._scroll.verticalScrollBar().setValue(0)
+        if rank:
+            self._content.adjustSize()
+            self._scroll.ensureWidgetVisible(cards[rank - len(proposals)])
+
+    def _set_cards(self, *cards: QWidget) -> None:
+        if any(widget.isAncestorOf(QApplication.focusWidget() or self) for widget in self._visible_cards):
+            self.setFocus()
+        self._visible_cards = cards
+        clear_layout(self._cards)
+        for card in cards:
+            self._cards.addWidget(card)
+        show_added_widgets(self._cards)
+
+    def _build_match_button(self) -> QWidget:
+        self.match: QPushButton = button(_("Match"), "primary", icon="link", on=self._accept)
+        self.match.setEnabled(self._is_editable)
+        return wrap_layout(row(KeyCap("Return"), self.match, margins=(0, 4, 0, 0)))
+
+    def _build_matched_card(self, line: ReconciliationLineRow) -> CardPanel:
+        assert line.matched_on is not None
+        card = CardPanel(
+            _("Noted on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
+        )
+        card.add(*(build_share_row(share, line.currency) for share in merge_ticket_shares(line.shares)))
+        buttons = (
+            []
+            if line.is_locked
+            else [button(_("Decide again"), icon="undo", on=partial(self.unmatch_requested.emit, line))]
+        )
+        if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
+            tip = _("The next lines of this payer, or with this text, are no longer proposed like this one.")
+            text = _("No longer propose this for the same payer")
+            buttons.append(button(text, "link", on=partial(self.forget_requested.emit, line), tip=tip))
+        if not self._is_read_only:
+            card.add(row(*buttons, None))
+        return card
+
+    # User actions
+
+    def _request_match(self, shares: tuple[BankLineShare, ...]) -> None:
+        if self._is_editable:
+            self.match_requested.emit(self.row, shares)
+
+    def _accept(self) -> None:
+        if self.proposals and self._rank is not None:
+            self._request_match(self.proposals[self._rank].shares)
+
+    def _select_proposal(self, rank: int) -> None:
+        if rank != self._rank and rank < len(self.proposals):
+            self._show_proposals(self.proposals, rank)
+
+    def _categorise(self, heading: BankCategory, description: str = "") -> None:
+        assert self.row is not None
+        if heading.allows_amount(self.row.line.amount):
+            self._request_match((build_category_share(self.row.line.amount, heading, description),))
+
+    def _show_description_field(self) -> None:
+        self._other.show()
+        self._focus_field(self.description)
+
+    def _categorise_as_other(self) -> None:
+        self._categorise(BankCategory.OTHER, self.description.text())
+
+    def _ignore(self) -> None:
+        assert self.row is not None
+        self._request_match((BankLineShare(MatchKind.IGNORED, self.row.line.amount),))
+
+    def _focus_field(self, field: QWidget) -> None:
+        field.setFocus()
+        self._scroll.ensureWidgetVisible(self._manual_card)
+
+    def _open_split_editor(self) -> None:
+        assert self.row is not None
+        shares = self.proposals[self._rank].shares if self.proposals and self._rank is not None else ()
+        self.split_card = LineSplitCard(self.row, shares, self._payers, get_input_currency(self.row.currency))
+        self.split_card.submitted.connect(self._request_match)
+        self.split_card.closed.connect(self.on_escape)
+        self._set_cards(self.split_card)
+        self._manual_card.hide()
+        self.split_card.take_focus()
+
+    def _on_member_chosen(self, party_id: int | None) -> None:
+        """Load and show the line's proposals for the chosen member."""
+        line, bank = self.row, self._context.opened.bank
+        if line is None or party_id is None:
+            return
+
+        def on_loaded(proposals: Sequence[BankMatchProposal]) -> None:
+            if self.row is not None and self.row.id == line.id:
+                empty_message = _("This member made no payment of this amount that could come back: class the line.")
+                self.problem.set_result("warn", "" if proposals else empty_message)
+                self._show_proposals(proposals or line.proposals, 0 if proposals else None)
+                self.editing_finished.emit()
+
+        act(self._context, lambda _progress: bank.proposals_for(line.id, party_id), on_done=on_loaded, owner=self)
+
+    def on_escape(self) -> None:
+        """Discard the manual input and show the original proposals again."""
+        if self.row is not None:
+            self.member.set_value(None)
+            self._other.hide()
+            self._hints.setCurrentIndex(0)
+            self._show_proposals(self.row.proposals)
+        self.editing_finished.emit()
+
+    def handle_key(self, event: QKeyEvent) -> bool:
+        """Run the shortcut for a key press and return whether the key was consumed."""
+        key = event.key()
+        typed = "\r" if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) else event.text().upper()
+        if event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier):
+            return False
+        if key in (Qt.Key.Key_Up, Qt.Key.Key_Down):
+            self.step_requested.emit(-1 if key == Qt.Key.Key_Up else 1)
+            return True
+        if not typed or not self._is_editable or key in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab):
+            return False
+        is_classing = bool(self._hints.currentIndex())
+        if key == Qt.Key.Key_Escape and not is_classing:
+            return False
+        if event.isAutoRepeat() or self.split_card is not None:
+            return True
+        self._hints.setCurrentIndex(typed == "N")
+        calls: dict[str, Callable[[], None]] = {
+            "\r": self._accept,
+            "I": self._ignore,
+            "R": self._open_split_editor,
+            "/": partial(self._focus_field, self.member),
+        }
+        for rank, unshifted in enumerate(_UNSHIFTED):
+            calls |= dict.fromkeys((str(rank + 1), unshifted.upper()), partial(self._select_proposal, rank))
+        if is_classing:
+            calls = dict(
+                zip(
+                    self._keys,
+                    (
+                        *(partial(self._categorise, category) for category in _CATEGORY_ICONS),
+                        self._show_description_field,
+                    ),
+                    strict=True,
+                )
+            )
+        calls.get(typed, lambda: None)()
+        return True
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the focused button on Enter, handle Escape in the fields and shortcuts outside them."""
+        focus = self.focusWidget()
+        if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            if not event.isAutoRepeat():
+                focus.click()
+        elif focus in (self.member, self.description) and event.key() == Qt.Key.Key_Escape:
+            self.on_escape()
+        elif focus in (self.member, self.description) or not self.handle_key(event):
+            super().keyPressEvent(event)

@@ -1,0 +1,411 @@
+"""Show the « Banque » screen: accept certain matches in bulk, then match the other lines one by one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from pathlib import Path
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QApplication, QWidget
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import AccountingRoute, MembersImportRoute
+from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rows import (
+    BankAccountDetail,
+    BankImportResult,
+    BankOverview,
+    ReconciliationLineRow,
+    StatementRow,
+)
+from secretariat.features.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.text import format_accepted_lines, format_match_confirmation
+from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
+from secretariat.features.bank.ui.import_flow import BankImportPanel
+from secretariat.features.bank.ui.line_match_pane import LineMatchPane
+from secretariat.features.bank.ui.statement_and_balance_pane import (
+    AccountPane,
+    describe_balance_check,
+    format_statement_title,
+)
+from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.shell.association_opener import SUFFIX
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, row, wrap_layout
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.subtabs import SubTabs
+
+_NARROW_WIDTH, _LEFT_PANE_WIDTH = 1180, 520
+
+
+def _is_focus_on_tabs() -> bool:
+    focus = QApplication.focusWidget()
+    return focus is not None and any(isinstance(widget, SubTabs) for widget in (focus, focus.parent()))
+
+
+class BankView(QWidget):
+    """Show an account's lines beside either the certain matches or the selected line."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context, is_read_only = context, context.opened.store.is_read_only
+        self.detail = BankOverview(accounts=())
+        self._account: BankAccountDetail | None = None
+        self._excluded_ids: set[int] = set()  # the lines that were unticked when the others were accepted
+        self._imported_account = ""  # the account that a file was just imported to
+        self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = self._has_new_lines = False
+        self._is_entered = False  # do not steal the focus while arrow keys move across the tabs
+        self.account_pane = AccountPane(self._handle_key, is_read_only=is_read_only)
+        self.certain = CertainMatchesPane(is_read_only=is_read_only)
+        self.line, self.import_panel = LineMatchPane(context), BankImportPanel(context)
+        self.next_button = button(_("File for the accountant"), on=self._go_to_next_step)
+        self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok")
+        self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
+        import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
+        import_button.setEnabled(not is_read_only)
+        about = _("Any file that the bank gives (CSV, OFX, CFONB, CAMT), or the payments of HelloAsso.")
+        self.sample = button(_("Try with a sample statement"), on=self.import_panel.import_sample)
+        self.empty = EmptyState("bank", _("Drop the statement of the bank here"), about, [import_button, self.sample])
+        self.sample.hide()
+        self.chips, self._summary = ChipBar(), label("", "small", wrap=True)
+        for key, text in (
+            ("certain", pgettext("bank lines", "Certain")),
+            ("open", _("To decide")),
+            ("all", _("Statement")),
+        ):
+            self.chips.add_state(key, text)
+        self._bar = Panel("window", margins=(16, 8))
+        self.import_button = button(
+            pgettext("verb", "Import"), "link", icon="upload", on=self.import_panel.choose_file, compact=True
+        )
+        self.import_button.setEnabled(not is_read_only)
+        self._bar_row = row(self.chips, (self._summary, 1), self.import_button)
+        self._bar.add(self._bar_row)
+        self._separator = divider_line(vertical=True)
+        both = row(self.account_pane, self._separator, (self._right, 1), spacing=0)
+        self._work = wrap_layout(column(self._bar, (both, 1), spacing=0))
+        self._empty_page = make_centred_panel(self.empty)
+        self._stack = make_stack(Panel(), self._empty_page, self._work, self.import_panel)
+        self.setLayout(column(self._stack))
+        self.setAcceptDrops(not is_read_only)
+        self._input_guard = make_debounce_timer(self, 0, lambda: None)
+        self._connect()
+        self.live = LiveQuery(self, context, lambda app: app.bank.detail(), self._show)
+        self._payers = LiveQuery(self.line, context, lambda app: app.dues.payers(), self.line.set_payers)
+
+    def _connect(self) -> None:
+        bank, left = self._context.opened.bank, self.account_pane
+        left.table.current_changed.connect(lambda _entry: self._show_selection())
+        left.table.clicked.connect(lambda _index: self._leave_list())
+        left.import_requested.connect(self.import_panel.choose_file)
+        left.members_requested.connect(self._add_members)
+        left.removal_requested.connect(self._remove_statement)
+        left.account_selected.connect(self._choose_account)
+        left.balance_entered.connect(
+            lambda id_, amount: self._run_action(
+                lambda: bank.set_balance(id_, amount), _("Balance of the statement typed")
+            )
+        )
+        self.certain.accepted.connect(self._accept)
+        self.certain.ticks_changed.connect(self._fill_table)
+        self.line.match_requested.connect(self._on_match_requested)
+        self.line.step_requested.connect(left.table.step)
+        self.line.editing_finished.connect(self.take_focus)
+        self.line.unmatch_requested.connect(
+            lambda match_row: self._run_action(lambda: bank.unmatch(match_row.id), _("Bank line to be decided again"))
+        )
+        self.line.forget_requested.connect(
+            lambda match_row: self._run_action(
+                lambda: bank.forget(match_row.id), _("Payer or text no longer remembered")
+            )
+        )
+        self.chips.chosen.connect(self._on_chip_chosen)
+        self._right.currentChanged.connect(lambda _index: self._update_layout())
+        self.import_panel.question_shown.connect(lambda: self._stack.setCurrentWidget(self.import_panel))
+        self.import_panel.ended.connect(self._show_main_page)
+        self.import_panel.imported.connect(self._on_imported)
+
+    # Display
+
+    def _show(self, detail: BankOverview) -> None:
+        is_first, was_busy, has_new_lines = self._account is None, self._is_busy, self._has_new_lines
+        self.detail, self._is_busy = detail, self._is_busy and not self._is_fresh
+        self.import_panel.accounts = [account.account for account in detail.accounts if not account.account.is_online]
+        name = self._imported_account or (self._account.account.name if self._account else "")
+        ranked = sorted(detail.accounts, key=lambda account: (account.account.name != name, not account.waiting_count))
+        is_new, self._imported_account, self._account = (
+            is_first or bool(self._imported_account),
+            "",
+            next(iter(ranked), None),
+        )
+        had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
+        if self._stack.currentWidget() is not self.import_panel:
+            self._show_main_page()
+        self.sample.setVisible(detail.is_demonstration and not self._context.opened.store.is_read_only)
+        if self._account is None:
+            return
+        before = self.account_pane.table.current_row()
+        self._fill_table(from_start=is_new)
+        if was_busy and not self._is_busy:
+            # earlier keys were meant for the previous line
+            self._input_guard.start(QApplication.doubleClickInterval())
+        if (is_new and (self._is_entered or has_new_lines or not _is_focus_on_tabs())) or (
+            had_focus and (was_busy or before != self.account_pane.table.current_row()) and self.line.split_card is None
+        ):
+            self.take_focus()
+        if (
+            has_new_lines
+            and is_new
+            and any(
+                MEMBERSHIP_PATTERN.search(normalize(match_row.line.text))
+                for match_row in self._account.unknown_payer_lines
+            )
+        ):
+            self._has_new_lines = False
+            self._add_members()
+
+    def _show_main_page(self) -> None:
+        self._stack.setCurrentWidget(self._work if self.detail.accounts else self._empty_page)
+
+    def _fill_table(self, *, from_start: bool = False) -> None:
+        """Refill the table; if the selected line was just matched, select the next unmatched one."""
+        account, table = self._account, self.account_pane.table
+        assert account is not None
+        previous: BankListEntry | None = None if from_start else table.current_row()
+        previous_ids = {entry.id for entry in self._get_pending_entries()}
+        table.blockSignals(True)
+        self.account_pane.show_detail(account, self.detail.accounts)
+        certain = [
+            match_row
+            for match_row in account.unmatched
+            if match_row.is_certain and match_row.id not in self._excluded_ids
+        ]
+        self.account_pane.model.replace(build_bank_list_entries(account, certain, self.certain.unticked))
+        self.certain.show_rows(certain)
+        pending = self._get_pending_entries()
+        reopened = [
+            entry
+            for entry in pending
+            if entry.id not in previous_ids and not (previous and previous.id == CERTAIN_ID == pending[0].id)
+        ]
+        if previous is not None and any(
+            entry.id == previous.id
+            for entry in (pending if previous.id in previous_ids else self.account_pane.model.rows)
+        ):
+            chosen = [*(reopened if len(reopened) == 1 and self.line.split_card is None else ()), previous]
+        else:
+            later = [
+                entry
+                for entry in pending
+                if previous and previous.day and entry.day and (entry.day, entry.id) > (previous.day, previous.id)
+            ]
+            chosen = later or pending
+        if not (chosen and table.select_id(chosen[0].id)):
+            table.selectionModel().clear()
+        table.blockSignals(False)
+        self._show_selection()
+
+    def _get_pending_entries(self) -> list[BankListEntry]:
+        return [entry for entry in self.account_pane.model.rows if entry.group[0] <= 1]
+
+    def _show_selection(self) -> None:
+        """Update the right pane and the summary bar for the selected row."""
+        account, entry = self._account, self.account_pane.table.current_row()
+        if account is None:
+            return
+        lines = [pending.id for pending in self._get_pending_entries() if pending.row is not None]
+        tone, message = describe_balance_check(account)
+        self._summary.setText(message if tone == "warn" else format_statement_title(account))
+        theme.set_prop(self._summary, tone=tone if tone == "warn" else "")
+        self.chips.set_counts({"certain": len(account.unmatched) - len(lines), "open": len(lines)})
+        self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
+        part = "all" if self._is_listing else "certain" if entry and not entry.row else "open"
+        self.chips.chip(part).setChecked(True)
+        if entry is None:
+            done = _("Lines of another account wait.") if self.detail.waiting_count else _("Every line is explained.")
+            title = _("Choose a line") if account.unmatched else done
+            self.done.set_texts(title, message)
+            self.next_button.setText(
+                _("See these lines") if self._find_other_pending_accounts() else _("File for the accountant")
+            )
+            self._right.setCurrentIndex(0)
+        elif entry.row is None:
+            self._right.setCurrentWidget(self.certain)
+        else:
+            title = entry.state[0]
+            if entry.id in lines:
+                title = _("Line {rank} of {count}", rank=lines.index(entry.id) + 1, count=len(lines))
+            self.line.show_row(entry.row, title)
+            self._right.setCurrentWidget(self.line)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Switch between the narrow and wide layouts."""
+        super().resizeEvent(event)
+        self._is_narrow = self.width() < _NARROW_WIDTH
+        self.certain.set_narrow(self._is_narrow, self._bar_row)
+        self.line.set_narrow(self._is_narrow)
+        self._update_layout()
+
+    def _update_layout(self) -> None:
+        """Use a single column when narrow, with chips to select its content."""
+        self._is_listing &= self._is_narrow
+        self._bar.setVisible(self._is_narrow)
+        self._separator.setVisible(not self._is_narrow)
+        self.account_pane.setMinimumWidth(0 if self._is_narrow else _LEFT_PANE_WIDTH)
+        self.account_pane.setMaximumWidth(self.width() if self._is_narrow else _LEFT_PANE_WIDTH)
+        self.account_pane.setVisible(self._is_listing or not self._is_narrow)
+        self._right.setVisible(not self._is_listing)
+        self.import_button.setVisible(not self._is_listing)  # the account pane has its own import button
+        self.certain.accept_box.setVisible(self._right.currentWidget() is self.certain and not self._is_listing)
+
+    def _on_chip_chosen(self, key: str) -> None:
+        self._is_listing = key == "all"
+        self._update_layout()
+        matching = [entry for entry in self._get_pending_entries() if (entry.row is None) == (key == "certain")]
+        if matching and not self._is_listing:
+            self.account_pane.table.select_id(matching[0].id)
+        self._show_selection()
+        self.take_focus()
+
+    def _leave_list(self) -> None:
+        if self._is_listing:
+            self._is_listing = False
+            self._update_layout()
+            self._show_selection()
+            self.take_focus()
+
+    def _choose_account(self, account_id: int) -> None:
+        self._account = next(account for account in self.detail.accounts if account.account.id == account_id)
+        self._fill_table(from_start=True)
+        self.take_focus()
+
+    def _find_other_pending_accounts(self) -> list[int]:
+        """Return the ids of accounts with unmatched lines; empty while the current account has some."""
+        is_done = self._account is not None and not self._account.unmatched
+        return [account.account.id for account in self.detail.accounts if is_done and account.waiting_count]
+
+    def _go_to_next_step(self) -> None:
+        if others := self._find_other_pending_accounts():
+            self._choose_account(others[0])
+        else:
+            self._context.go_to(AccountingRoute())
+
+    def _on_imported(self, result: BankImportResult) -> None:
+        self._imported_account, self._has_new_lines = result.statements[0].account, bool(result.added_count)
+        self.live.reload()
+
+    # User actions
+
+    def _add_members(self) -> None:
+        """Open the member import for unknown HelloAsso payers, so that their lines can match dues."""
+        assert self._account is not None
+        lines = [match_row.line for match_row in self._account.unknown_payer_lines]
+        payers = tuple(
+            movement.email
+            for movement in [movement for movement in lines if MEMBERSHIP_PATTERN.search(normalize(movement.text))]
+            or lines
+        )
+        self._context.go_to(MembersImportRoute(self.import_panel.files.get(self._account.account.name), payers))
+
+    def _remove_statement(self, statement: StatementRow) -> None:
+        message = _("Bank statement “{file}” removed", file=statement.file_name)
+        self._run_action(lambda: self._context.opened.bank.remove_statement(statement.id), message)
+
+    def _handle_key(self, event: QKeyEvent) -> bool:
+        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        if self._is_listing:
+            if is_enter:
+                self._leave_list()
+            return is_enter
+        if self._right.currentWidget() is self.line:
+            return self.line.handle_key(event)
+        if is_enter and not event.isAutoRepeat() and self._right.currentWidget() is self.certain:
+            self.certain.accept.click()
+        return is_enter
+
+    def _accept(self, rows: Sequence[ReconciliationLineRow]) -> None:
+        self._excluded_ids |= self.certain.unticked
+        total = sum((match_row.line.amount for match_row in rows), Decimal(0))
+        self._match(
+            [(match_row, match_row.proposals[0].shares) for match_row in rows],
+            format_accepted_lines(len(rows), total, rows[0].currency),
+        )
+
+    def _on_match_requested(self, match_row: ReconciliationLineRow, shares: tuple[BankLineShare, ...]) -> None:
+        message = format_match_confirmation(match_row.line, shares, match_row.currency) if shares else ""
+        self._match([(match_row, shares)], message)
+
+    def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
+        bank = self._context.opened.bank
+        self._run_action(
+            lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
+        )
+
+    def _run_action(self, work: Callable[[], object], message: str) -> None:
+        """Run an action, unless one is running or its result has only just appeared."""
+        if self._is_busy or self._input_guard.isActive():
+            return
+        self._is_busy, self._is_fresh = True, False
+
+        def reload() -> None:
+            self._is_fresh = True
+            self.live.reload()
+
+        def on_error(error: UserError) -> None:
+            if isinstance(error, ValidationError) and self._right.currentWidget() is self.line:
+                self.line.show_error(error)
+            else:
+                self._context.notify(str(error), kind="refused")
+
+        def on_done(_result: object) -> None:
+            if not self._context.notices.has_side_effect_notice:
+                self._context.notify(message, undo=True)
+
+        job = act(self._context, lambda _progress: work(), on_done=on_done, on_refused=on_error, owner=self)
+        job.ended.connect(reload)
+
+    # Called by the window
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        """Accept dropped files as statements, even HelloAsso exports that are also member lists."""
+        if any(url.isLocalFile() and not url.fileName().endswith(SUFFIX) for url in event.mimeData().urls()):
+            event.acceptProposedAction()
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        """Import each dropped file as a bank statement."""
+        for url in event.mimeData().urls():
+            self.import_panel.import_file(Path(url.toLocalFile()))
+
+    def take_focus(self) -> None:
+        """Focus the table or pane where the work continues."""
+        current_pane, self._is_entered = self._right.currentWidget(), True
+        if self._stack.currentWidget() is not self._work:
+            return
+        if current_pane is self.certain and not self._is_listing:
+            self.certain.table.setFocus()
+        else:
+            narrow = self.line if current_pane is self.line else self.next_button
+            (narrow if self.account_pane.isHidden() else self.account_pane.table).setFocus()
+
+    def new_record(self) -> None:
+        """Start importing another statement (Ctrl+N)."""
+        self.account_pane.import_button.click()
+
+    def on_escape(self) -> None:
+        """Close any import question and discard the manual input for the selected line."""
+        self._show_main_page()
+        self.line.on_escape()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self._bar, self.account_pane, self._right] if self._work.isVisible() else [self._stack]

@@ -1,0 +1,243 @@
+"""Show the left pane of the bank screen: latest statement, account lines and balance check."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import timedelta
+from decimal import Decimal
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QAbstractItemView
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
+from secretariat.features.bank.rows import BankAccountDetail, StatementRow
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
+from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
+from secretariat.ui import theme
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    row,
+    show_added_widgets,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_STATUS_ICONS = {"ok": ("check", "ok_fill"), "warn": ("alert", "warn_fill"), "": ("minus", "text2")}
+
+
+def format_statement_title(detail: BankAccountDetail) -> str:
+    """Return the title of an account's latest statement, e.g. « Relevé de mai 2027 », or the account name."""
+    last = detail.statement
+    if last is None or detail.account.is_online:
+        return detail.account.name
+    if (last.last_on - last.first_on).days > 31:
+        return _("Statement until {day}", day=format_short_date(last.last_on))
+    return _("Statement of {month}", month=format_month_year(last.last_on))
+
+
+def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
+    """Return ``(tone, message)`` for the check of an account's balance or HelloAsso payout.
+
+    The tone is ``ok`` only if the check was possible and passed.
+    """
+    last = detail.statement
+    warnings = list(map(format_statement_issue, detail.findings[-2:]))
+    if last is not None and last.unread_count:
+        warnings.append(
+            ngettext(
+                "{count} line of “{file}” could not be read: download it once more.",
+                "{count} lines of “{file}” could not be read: download it once more.",
+                last.unread_count,
+                file=last.file_name,
+            )
+        )
+    if warnings:
+        return "warn", " ".join(warnings)
+    if detail.account.is_online:
+        if detail.paid_out_on is None:
+            return "warn", _("Its transfer is on no statement of the bank yet.")
+        return "ok", _("Its transfer is on the statement of the bank.")
+    if last is None or last.closing is None:
+        return "warn", _("The file tells no balance: type it, and what is missing will be told.")
+    if not detail.has_two_balances:
+        return "", _("The balance is noted: the next statement will tell whether anything is missing.")
+    since = format_date(detail.statements[0].first_on)
+    return "ok", _("Nothing is missing since {day}, and the balance is that of the bank.", day=since)
+
+
+class _BankLineTable(RowTableView):
+    """Offer key presses to a handler before using them to search or navigate."""
+
+    handle_key: Callable[[QKeyEvent], bool]
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if not self.handle_key(event):
+            super().keyPressEvent(event)
+
+
+class AccountPane(Panel):
+    """Show a bank account's latest statement, lines and balance.
+
+    ``account_selected`` carries an account id, ``balance_entered`` a statement id and its closing balance, and
+    ``removal_requested`` a statement row.
+    """
+
+    removal_requested = Signal(object)
+    import_requested = Signal()
+    members_requested = Signal()
+    account_selected = Signal(int)
+    balance_entered = Signal(int, object)
+
+    def __init__(self, handle_key: Callable[[QKeyEvent], bool], *, is_read_only: bool) -> None:
+        super().__init__("surface", margins=(0,), spacing=0)
+        self._is_read_only, self._names = is_read_only, list[tuple[int, str]]()
+        self._statement: StatementRow | None = None
+        self._statements: Sequence[StatementRow] = ()
+        self.title, self._subtitle = ElidedLabel("", "sub"), ElidedLabel("", "small")
+        self.import_button = button(
+            pgettext("verb", "Import"),
+            icon="upload",
+            on=self.import_requested.emit,
+            tip=_("or drop a file on the window"),
+        )
+        self.import_button.setEnabled(not is_read_only)
+        self.files = button(_("Files"), "link", on=self._show_files, tip=_("Remove a file imported by mistake"))
+        self.files_menu = PlainMenu(self)
+        self.add_members_button = button(
+            _("Add the members who ordered"), "link", icon="plus", on=self.members_requested.emit
+        )
+        self._accounts, self._figures = column(), row(spacing=16)
+        self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
+        self.table = _BankLineTable(self.model, row_height=44, name=_("Lines of the bank"))
+        self.table.handle_key = handle_key
+        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        self.table.horizontalHeader().hide()
+        self._status_icon, self.status_label = ThemedIcon("check", "ok_fill"), label("", "small", wrap=True)
+        self.balance = with_accessible_name(MoneyEdit(), _("Balance at the end of the statement"), width=130)
+        self.balance.setPlaceholderText(_("Balance to type"))
+        self.balance.returnPressed.connect(self._on_balance_entered)
+        head = row((column(self.title, self._subtitle, spacing=0), 1), self.files, self.import_button)
+        foot = row((self._status_icon, Qt.AlignmentFlag.AlignVCenter), (self.status_label, 1), self.balance, spacing=6)
+        below = wrap_layout(column(self._figures, foot, spacing=6, margins=(16, 10)))
+        below.setProperty("is_needed", True)  # notices must not cover the balance
+        above = column(head, self._accounts, row(self.add_members_button, None), margins=(16, 12))
+        self.add(above, divider_line(), (self.table, 1), divider_line(), below)
+
+    def show_detail(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
+        """Show one account, with a selector for all accounts. The parent view fills the table."""
+        last = self._statement = detail.statement
+        self.title.setText(format_statement_title(detail))
+        self._subtitle.setText(
+            ""
+            if last is None
+            else ngettext(
+                "{count} line, from {first} to {last}",
+                "{count} lines, from {first} to {last}",
+                last.line_count,
+                first=format_short_date(last.first_on),
+                last=format_short_date(last.last_on),
+            )
+        )
+        if last is not None and detail.account.line_count != last.line_count:
+            self._subtitle.setText(self._subtitle.text() + " · " + _("{count} in all", count=detail.account.line_count))
+        self._show_accounts(detail, all_accounts)
+        self._statements = detail.statements
+        self.files.setVisible(bool(detail.statements) and not self._is_read_only)
+        self.add_members_button.setVisible(bool(detail.unknown_payer_lines) and not self._is_read_only)
+        clear_layout(self._figures)
+        for title, figure in _build_summary_figures(detail, last) if last else ():
+            self._figures.addWidget(wrap_layout(column(label(title, "small"), label(figure, "strong"), spacing=0)), 1)
+        show_added_widgets(self._figures)
+        self._show_status(*describe_balance_check(detail))
+        self.balance.set_currency(get_input_currency(detail.currency))
+        needs_balance = (
+            last is not None and last.closing is None and not (detail.account.is_online or self._is_read_only)
+        )
+        self.balance.setVisible(needs_balance)
+        if not needs_balance:
+            self.balance.clear()
+
+    def _show_status(self, tone: str, text: str) -> None:
+        self._status_icon.set_picture(*_STATUS_ICONS[tone])
+        self.status_label.setText(text)
+        theme.set_prop(self.status_label, tone=tone)
+
+    def _show_files(self) -> None:
+        self.files_menu.clear()
+        for statement in reversed(self._statements):
+            text = _(
+                "Remove “{file}”, from {first} to {last}",
+                file=statement.file_name,
+                first=format_short_date(statement.first_on),
+                last=format_short_date(statement.last_on),
+            )
+            self.files_menu.addAction(text, partial(self.removal_requested.emit, statement))
+        self.files_menu.popup(self.files.mapToGlobal(self.files.rect().bottomLeft()))
+
+    def _show_accounts(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
+        names = [(other.account.id, other.account.name) for other in all_accounts] if len(all_accounts) > 1 else []
+        if names != self._names:
+            self._names, self.chips = names, ChipBar(wraps=True)
+            clear_layout(self._accounts)
+            for id_, name in names:
+                self.chips.add_state(str(id_), name)
+            self.chips.chosen.connect(lambda key: self.account_selected.emit(int(key)))
+            self._accounts.addWidget(self.chips)
+            self.chips.setVisible(bool(names))
+        for other in all_accounts if names else ():
+            chip, name = self.chips.chip(str(other.account.id)), other.account.name.replace("&", "&&")
+            # a name may end in digits
+            chip.setText(f"{name} · {other.waiting_count}" if other.waiting_count else name)
+            chip.setChecked(other is detail)
+
+    def _on_balance_entered(self) -> None:
+        try:
+            if (amount := self.balance.checked_value()) is not None and self._statement is not None:
+                self.balance_entered.emit(self._statement.id, amount)
+        except UserError as error:
+            self._show_status("warn", str(error))
+
+
+def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> list[tuple[str, str]]:
+    """Return ``(label, amount)`` pairs: opening, total and closing, or HelloAsso's payments, fees and payout."""
+    total = format_bank_amount(last.total, detail.currency)
+    if detail.account.is_online:
+        paid = [(_("Paid out on {day}", day=format_day_month(detail.paid_out_on)), total)] if detail.paid_out_on else []
+        fees, count = sum(detail.fees, Decimal(0)), last.line_count - len(detail.fees)
+        gross, fees_text = (format_bank_amount(value, detail.currency) for value in (last.total - fees, abs(fees)))
+        return [
+            (ngettext("{count} payment", "{count} payments", count), gross),
+            (_(BankCategory.FEES.label), fees_text),
+            *paid,
+        ]
+    closing_on = last.closing_on or last.last_on
+    opening = last.opening
+    is_proved = detail.has_two_balances and not detail.findings
+    if opening is None and last.closing is not None and (closing_on <= last.last_on or is_proved):
+        opening = last.closing - last.total
+    before, after = (
+        (
+            _("Balance of {day}", day=format_day_month(day)),
+            "—" if amount is None else format_bank_amount(amount, detail.currency),
+        )
+        for day, amount in ((last.first_on - timedelta(days=1), opening), (closing_on, last.closing))
+    )
+    counted = ngettext("{count} line", "{count} lines", last.line_count)
+    return [before, (counted, f"+{total}" if last.total > 0 else total), after]

@@ -1,0 +1,12 @@
+"""Manage charters and manifestos, their editions and their signatures."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "dues", "mail", "meetings", "members", "tasks"),
+    is_optional=True,
+    title=N_("Charters"),
+    summary=N_("Have a charter signed and see who has signed it."),
+)

@@ -1,0 +1,280 @@
+"""Load charters and the signature status of members and other signatories."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import sort_name
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature, LobbyingApproach
+from secretariat.features.charters.rows import (
+    ApproachRow,
+    CharterDetail,
+    CharterRow,
+    EditionRow,
+    LobbyingSummary,
+    SignatoryLine,
+    SignatoryOrganisationRow,
+    SignatureRow,
+)
+from secretariat.features.charters.rules import (
+    SIGNATURE_REQUEST_KIND,
+    compute_declaration_deadline,
+    compute_signature_status,
+    find_most_active_lobbyist,
+    get_lobbying_limit,
+    organisation_name_key,
+    sort_signatures_as_of,
+)
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
+from secretariat.features.members.models import Consent, Membership, Party
+from secretariat.features.members.queries import select_joined_members
+from secretariat.features.members.queries.addressees import find_contact_by_role, load_role_holders
+from secretariat.features.members.rules import ENDED, ContactRoleKind, PartyKind, Purpose, State
+
+_PARTY_COLUMNS = (Party.id, Party.name, Party.sort_key, Party.kind, Party.city, Party.website)
+
+
+def load_charters(session: Session) -> tuple[CharterRow, ...]:
+    """Load every charter with its editions, oldest first."""
+    editions = defaultdict(list)
+    for edition in session.scalars(select(CharterEdition).order_by(CharterEdition.number)):
+        editions[edition.pledge_id].append(copy_fields(EditionRow, edition))
+    records = session.scalars(select(Charter).order_by(Charter.id))
+    return tuple(copy_fields(CharterRow, record, editions=tuple(editions[record.id])) for record in records)
+
+
+def load_charter(session: Session, pledge_id: int) -> CharterRow:
+    """Load a charter with its editions. Raises ``NotFoundError``."""
+    charter = next((candidate for candidate in load_charters(session) if candidate.id == pledge_id), None)
+    if charter is None:
+        raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+    return charter
+
+
+def load_charter_detail(session: Session, pledge_id: int, on: date, only: int | None = None) -> CharterDetail:
+    """Load a charter as of a date, with a line per member and signatory, or ``only`` one party's.
+
+    An organisation that signed as an outsider and later joined under the same name has a single line. Raises
+    ``NotFoundError``.
+    """
+    charter = load_charter(session, pledge_id)
+    charter = replace(
+        charter,
+        editions=tuple(edition for edition in charter.editions if edition.dated_on <= on) or charter.editions[:1],
+    )
+    members = _load_members(session, on, only)
+    signed = _load_signatures(session, pledge_id, members, only)
+    others = select(*_PARTY_COLUMNS).where(Party.id.in_([key for key in signed if key > 0 and key not in members]))
+    parties = members | {row.id: row for row in session.execute(others)}
+    people = load_role_holders(session, on, None if only is None else [only])
+    request_dates, pending_mailings = _load_request_status(session, charter.edition.id)
+    lines = []
+    for key in parties.keys() | signed.keys():
+        signatures, party = sort_signatures_as_of(signed.get(key, ()), on), parties.get(key)
+        if not signatures and key not in members:
+            continue
+        if party is None:
+            identity: dict[str, Any] = {
+                "name": signatures[0].name,
+                "sort_key": sort_name(signatures[0].name),
+                "is_person": signatures[0].is_person,
+                "representative": signatures[0].signer,
+                "function": signatures[0].capacity,
+            }
+        else:
+            person = find_contact_by_role(
+                people.get(key, ()), ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE
+            )
+            identity = {
+                "name": party.name,
+                "sort_key": party.sort_key,
+                "is_person": party.kind is PartyKind.PERSON,
+                "city": party.city,
+                "website": party.website,
+                "number": party.number if key in members else "",
+                "representative": person.name if person else "",
+                "function": person.function if person else "",
+            }
+        reader = signatures[0].email.casefold() if party is None else key
+        lines.append(
+            SignatoryLine(
+                id=key,
+                signatures=signatures,
+                commitment=compute_signature_status(signatures[0] if signatures else None, charter.edition.number, on),
+                is_member=key in members,
+                is_counted=key in members or charter.is_open,
+                asked_on=request_dates.get(reader),
+                pending_mailing_id=pending_mailings.get(reader),
+                **identity,
+            )
+        )
+    return CharterDetail(charter=charter, on=on, lines=tuple(sorted(lines, key=lambda line: (line.sort_key, line.id))))
+
+
+def _load_members(session: Session, on: date, only: int | None) -> dict[int, Any]:
+    was_member = Membership.state.in_(ENDED) & (Membership.left_on > on) & Membership.joined_on.is_not(None)
+    query = select_joined_members(on, *_PARTY_COLUMNS, Membership.number).where(
+        (Membership.state == State.ACTIVE) | was_member
+    )
+    return {row.id: row for row in session.execute(query if only is None else query.where(Party.id == only))}
+
+
+def _load_signatures(
+    session: Session, pledge_id: int, members: dict[int, Any], only: int | None
+) -> dict[int, list[SignatureRow]]:
+    """Load signatures by party id; an outsider's key is the negated id of its first signature."""
+    query = (
+        select(CharterSignature.__table__, CharterEdition.number)
+        .join(CharterEdition)
+        .where(CharterEdition.pledge_id == pledge_id)
+    )
+    if only is not None:
+        query = query.where((CharterSignature.party_id == only) | CharterSignature.party_id.is_(None))
+    rows = [
+        SignatureRow(**_without_key(row, "edition_id"))
+        for row in session.execute(query.order_by(CharterSignature.id)).mappings()
+    ]
+    withdrawal_dates = load_publication_withdrawals(session)
+    rows = [
+        replace(row, is_public=False, is_signer_public=False)
+        if row.signed_on <= withdrawal_dates.get(row.party_id or 0, date.min)
+        else row
+        for row in rows
+    ]
+    keys: dict[tuple[str, str | None], int] = {}
+    if any(row.party_id is None for row in rows):
+        keys = {
+            (organisation_name_key(member.name), None): id_
+            for id_, member in members.items()
+            if member.kind is not PartyKind.PERSON
+        }
+    by_signatory = defaultdict(list)
+    for row in rows:
+        identity = organisation_name_key(row.name), row.email.casefold() if row.is_person else None
+        key = row.party_id or keys.setdefault(identity, -row.id)
+        if only in (None, key):
+            by_signatory[key].append(row)
+    return dict(by_signatory)
+
+
+def load_publication_withdrawals(session: Session) -> dict[int, date]:
+    """Map party ids to the date when they withdrew, and did not renew, consent to publication.
+
+    A withdrawal covers everything that the party had signed by then.
+    """
+    query = select(Consent.party_id, func.max(Consent.withdrawn_on)).where(Consent.purpose == Purpose.PUBLICATION.value)
+    rows = session.execute(query.group_by(Consent.party_id).having(func.count() == func.count(Consent.withdrawn_on)))
+    return {party_id: day for party_id, day in rows if day is not None}
+
+
+def _without_key(row: Any, name: str) -> dict[str, Any]:
+    return {key: value for key, value in row.items() if key != name}
+
+
+def _load_request_status(session: Session, edition_id: int) -> tuple[dict[int | str, date], dict[int | str, int]]:
+    """Return the date of the last request to sign an edition, and the mailing id of a pending one.
+
+    Both dicts are keyed by party id, or by e-mail address for outsiders.
+    """
+    about = (
+        Mailing.kind == SIGNATURE_REQUEST_KIND,
+        Mailing.about_table == CharterEdition.__tablename__,
+        Mailing.about_id == edition_id,
+    )
+    query = select(Message.party_id, Message.address, Message.state, Message.sent_on, Message.mailing_id)
+    query = query.join(Mailing).where(*about)
+    messages = [
+        (row.party_id or row.address.casefold(), row) for row in session.execute(query.order_by(Message.sent_on))
+    ]
+    return (
+        {recipient: row.sent_on for recipient, row in messages if row.state in SENT_STATES and row.sent_on},
+        {recipient: row.mailing_id for recipient, row in messages if row.state in IN_PROGRESS_STATES | UNSENT_STATES},
+    )
+
+
+def load_party_charters(session: Session, party_id: int, on: date) -> tuple[tuple[CharterRow, SignatoryLine], ...]:
+    """Load a party's signature status for each charter that it signed or may be asked to sign."""
+    details = (
+        load_charter_detail(session, charter_id, on, party_id)
+        for charter_id in session.scalars(select(Charter.id).order_by(Charter.id)).all()
+    )
+    return tuple((detail.charter, line) for detail in details for line in detail.lines)
+
+
+def load_signatory_organisations(session: Session, on: date) -> tuple[SignatoryOrganisationRow, ...]:
+    """Load the organisations with a valid signature on a date, once per charter (network.md 1)."""
+    return tuple(_iter_signatory_organisations(session, on))
+
+
+def _iter_signatory_organisations(session: Session, on: date) -> Iterator[SignatoryOrganisationRow]:
+    for charter in load_charters(session):
+        for line in load_charter_detail(session, charter.id, on).signatories:
+            if not line.is_person:
+                yield SignatoryOrganisationRow(
+                    pledge_id=charter.id,
+                    title=charter.title,
+                    kind=charter.kind,
+                    name=line.name,
+                    party_id=line.id if line.id > 0 else None,
+                    signed_on=line.signatures[0].signed_on,
+                )
+
+
+def load_lobbying_summary(session: Session, on: date) -> LobbyingSummary:
+    """Load the approaches to officials for all manifestos, as the threshold applies per person."""
+    approaches = session.scalars(
+        select(LobbyingApproach).order_by(LobbyingApproach.made_on.desc(), LobbyingApproach.id.desc())
+    )
+    rows = tuple(copy_fields(ApproachRow, approach) for approach in approaches)
+    person, count = find_most_active_lobbyist(((row.made_by, row.made_on) for row in rows), on)
+    month = session.scalar(select(Association.year_start_month)) or 1
+    closings = (date(year, month, 1) - timedelta(days=1) for year in range(on.year - 1, on.year + 2))
+    deadline = min(day for day in map(compute_declaration_deadline, closings) if day >= on)
+    return LobbyingSummary(rows=rows, person=person, count=count, limit=get_lobbying_limit(on), declare_by=deadline)
+
+
+def is_edition_outdated(message: PendingMessage) -> bool:
+    """Return whether the edition in a queued message was since corrected, superseded or deleted."""
+    edition = message.session.get(CharterEdition, message.mailing.about_id or 0)
+    if edition is None or load_charter(message.session, edition.pledge_id).edition.id != edition.id:
+        return True
+    return message.has_changed(CharterEdition, CharterEdition.id == edition.id)
+
+
+def has_answered_signature_request(message: PendingMessage) -> bool:
+    """Return whether the recipients of a queued request have since signed or withdrawn."""
+    lines = _load_recipient_lines(message)
+    signature_filter = CharterSignature.id.in_([signature.id for line in lines for signature in line.signatures])
+    return not any(line.is_to_ask for line in lines) and message.has_changed(CharterSignature, signature_filter)
+
+
+def has_signature_lapsed(message: PendingMessage) -> bool:
+    """Return whether a queued certificate is for a signature that is no longer valid."""
+    return not any(line.is_signatory for line in _load_recipient_lines(message))
+
+
+def _load_recipient_lines(message: PendingMessage) -> list[SignatoryLine]:
+    if (edition := message.session.get(CharterEdition, message.mailing.about_id or 0)) is None:
+        return []
+    on = message.at.astimezone(ZoneInfo(load_time_zone(message.session))).date()
+    return [
+        line
+        for party_id in message.party_ids
+        for line in load_charter_detail(message.session, edition.pledge_id, on, party_id or None).lines
+        if party_id or (line.id < 0 and (not message.address or line.signatures[0].email == message.address))
+    ]

@@ -1,0 +1,389 @@
+"""Provide the service that edits charters, editions and signatures."""
+
+from __future__ import annotations
+
+from datetime import date
+from mimetypes import guess_type
+from pathlib import Path
+
+from sqlalchemy import func, select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
+from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.charters import queries
+from secretariat.features.charters.commands import (
+    RecordLobbyingApproach,
+    RecordSignatures,
+    SaveCharter,
+    SaveSignature,
+    WithdrawSignature,
+)
+from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature, LobbyingApproach
+from secretariat.features.charters.rows import (
+    CharterDetail,
+    CharterRow,
+    EditionRow,
+    LobbyingSummary,
+    SignatoryLine,
+    SignatureRow,
+)
+from secretariat.features.charters.rules import CharterKind, SignatureStatus, organisation_name_key
+from secretariat.features.mail.models import Mailing
+from secretariat.features.tasks.task_mutations import load_writable_party
+
+_FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
+
+
+def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
+    return ValidationError({field: UserError(message, **values)})
+
+
+class ChartersService(BaseService):
+    """Manage charters and manifestos and the signatures of their editions."""
+
+    charters = query_method(queries.load_charters)
+    signatories = query_method(queries.load_signatory_organisations)
+
+    def detail(self, pledge_id: int, on: date | None = None) -> CharterDetail:
+        """Return a charter with its signatories on a date (default today). Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return queries.load_charter_detail(unit.session, pledge_id, on or self._today(unit))
+
+    def party_charters(self, party_id: int) -> tuple[tuple[CharterRow, SignatoryLine], ...]:
+        """Return a party's current signature status for each charter."""
+        with self._store.read() as unit:
+            return queries.load_party_charters(unit.session, party_id, self._today(unit))
+
+    def lobbying(self) -> LobbyingSummary:
+        """Return the approaches to officials, with the count over the last twelve months."""
+        with self._store.read() as unit:
+            return queries.load_lobbying_summary(unit.session, self._today(unit))
+
+    def save_charter(self, command: SaveCharter) -> int:
+        """Add a charter or an edition, or correct the current edition; return the charter id.
+
+        Raises ``ValidationError``, ``NotFoundError`` or ``StaleRecordError``.
+        """
+        with self._store.write("") as unit:
+            if command.dated_on > self._today(unit):
+                raise _build_field_error("dated_on", _FUTURE_DATE_MESSAGE)
+            editions = () if command.id is None else queries.load_charter(unit.session, command.id).editions
+            _check_kind_change(unit, command)
+            is_correction = command.is_correction and bool(editions)
+            earlier_editions = editions[:-1] if is_correction else editions
+            if earlier_editions and command.dated_on < earlier_editions[-1].dated_on:
+                raise _build_field_error(
+                    "dated_on",
+                    N_("Version {number} is of {date}: the next one cannot be older."),
+                    number=earlier_editions[-1].number,
+                    date=format_date(earlier_editions[-1].dated_on),
+                )
+            if earlier_editions and not is_correction and command.text.split() == earlier_editions[-1].text.split():
+                raise _build_field_error(
+                    "text",
+                    N_("This is the text of version {number}: change it, or tick that nobody signs again."),
+                    number=earlier_editions[-1].number,
+                )
+            charter = unit.save(
+                Charter, command.id, command, is_open=command.is_open or command.kind is CharterKind.MANIFESTO
+            )
+            edition = (
+                unit.get(CharterEdition, editions[-1].id) if is_correction else CharterEdition(pledge_id=charter.id)
+            )
+            if is_correction:
+                first_signed_on = unit.session.scalar(
+                    select(func.min(CharterSignature.signed_on)).where(CharterSignature.edition_id == edition.id)
+                )
+                if first_signed_on is not None and first_signed_on < command.dated_on:
+                    raise _build_field_error(
+                        "dated_on",
+                        N_("This version was signed on {date} already: it cannot be more recent."),
+                        date=format_date(first_signed_on),
+                    )
+            edition.number = len(earlier_editions) + 1
+            edition.text, edition.dated_on = command.text.strip(), command.dated_on
+            edition.adopted_by = command.adopted_by
+            unit.add(edition)
+            if editions:
+                unit.touch(charter)
+            message = (
+                N_("“{title}” corrected: the signatures hold")
+                if is_correction
+                else N_("“{title}”: version {number} recorded")
+            )
+            unit.label(message, title=charter.title, number=edition.number)
+            return charter.id
+
+    def remove_edition(self, pledge_id: int) -> None:
+        """Delete the current edition, and the charter too if it has no other.
+
+        Raises ``UserError`` if the edition was signed or sent.
+        """
+        with self._store.write("") as unit:
+            charter = queries.load_charter(unit.session, pledge_id)
+            unit.label(N_("“{title}”: version {number} removed"), title=charter.title, number=charter.edition.number)
+            sent = select(Mailing.id).where(
+                Mailing.about_table == CharterEdition.__tablename__, Mailing.about_id == charter.edition.id
+            )
+            in_use_error = UserError(
+                N_("Version {number} was signed or sent: it stays. Correct it, or make a new version."),
+                number=charter.edition.number,
+            )
+            if unit.session.scalar(sent.limit(1)):
+                raise in_use_error
+            unit.delete(unit.get(CharterEdition, charter.edition.id), while_used=in_use_error)
+            if len(charter.editions) == 1:
+                unit.delete(unit.get(Charter, pledge_id))
+            else:
+                unit.touch(unit.get(Charter, pledge_id))
+
+    def save_signature(self, command: SaveSignature) -> int:
+        """Record or correct a signature and return its id.
+
+        Raises ``ValidationError``, ``ArchivedPartyError`` or ``StaleRecordError``.
+        """
+        with self._store.write("") as unit:
+            detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
+            charter, number = detail.charter, command.number or detail.charter.edition.number
+            edition = next((candidate for candidate in charter.editions if candidate.number == number), None)
+            if edition is None:
+                raise _build_field_error("number", N_("This text has no version {number}."), number=number)
+            existing = None if command.id is None else unit.get(CharterSignature, command.id)
+            party_id = command.party_id if existing is None else existing.party_id
+            party = load_writable_party(unit, party_id) if party_id and existing is None else None
+            party_id = party.id if party else party_id
+            line = next(
+                (
+                    candidate
+                    for candidate in detail.lines
+                    if candidate.id == party_id or _matches_typed_name(candidate, command, party_id)
+                ),
+                None,
+            )
+            name = line.name if line else party.name if party else command.name
+            if existing is None and not charter.is_open and not (line and line.is_member):
+                raise _build_field_error(
+                    "name",
+                    N_("“{name}” is no member, and only members sign this text: open it to all first."),
+                    name=name,
+                )
+            _check_no_overlap(
+                name,
+                [signature for signature in (line.signatures if line else ()) if signature.number == number],
+                command,
+            )
+            is_person = line.is_person if line and line.id > 0 else command.is_person
+            _check_signature_date(detail, edition, command.signed_on)
+            _check_opinion_consent(charter, [name] * is_person, command.has_consented)
+            party_id = party_id or (line.id if line and line.id > 0 else None)
+            _check_publication_consent(unit, {party_id or 0: name}, command)
+            unit.label(N_("Signature of {name} recorded"), name=name)
+            return unit.save(
+                CharterSignature,
+                command.id,
+                command,
+                edition_id=edition.id,
+                party_id=party_id,
+                is_person=is_person,
+                **({"name": "", "email": ""} if party_id else {}),
+            ).id
+
+    def record_signatures(self, command: RecordSignatures) -> int:
+        """Record several signatures as one action and return their number, skipping existing ones.
+
+        Raises ``UserError`` if a selected party may not sign or all have already signed.
+        """
+        with self._store.write("") as unit:
+            detail, selected_ids = (
+                queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit)),
+                set(command.line_ids),
+            )
+            if selected_ids - {line.id for line in detail.lines if line.is_counted}:
+                raise UserError(N_("One of them is no member, or no longer: take him out of the selection."))
+            lines = [
+                line
+                for line in detail.lines
+                if line.id in selected_ids and line.commitment is not SignatureStatus.SIGNED
+            ]
+            if not lines:
+                raise UserError(N_("All of them have signed this version already."))
+            _check_signature_date(detail, detail.charter.edition, command.signed_on)
+            _check_opinion_consent(
+                detail.charter, [line.name for line in lines if line.is_person], command.has_consented
+            )
+            _check_publication_consent(unit, {line.id: line.name for line in lines}, command)
+            for line in lines:
+                if (last := line.signature) and last.withdrawn_on and last.withdrawn_on > command.signed_on:
+                    raise _build_field_error(
+                        "signed_on",
+                        N_("{name} took a signature back on {date}: a new one cannot be older."),
+                        name=line.name,
+                        date=format_date(last.withdrawn_on),
+                    )
+            unit.insert_rows(
+                CharterSignature,
+                [
+                    {
+                        "edition_id": detail.charter.edition.id,
+                        "party_id": line.id if line.id > 0 else None,
+                        "name": "" if line.id > 0 else line.name,
+                        "email": "" if line.id > 0 else line.signatures[0].email,
+                        "is_person": line.is_person,
+                        "signer": line.representative,
+                        "capacity": line.function,
+                        "signed_on": command.signed_on,
+                        "means": command.means,
+                        "is_public": command.is_public,
+                        "has_consented": command.has_consented and line.is_person,
+                    }
+                    for line in lines
+                ],
+            )
+            message = N_("Signature of {name} recorded") if len(lines) == 1 else N_("{count} signatures recorded")
+            unit.label(message, name=lines[0].name if len(lines) == 1 else "", count=len(lines))
+            return len(lines)
+
+    def withdraw(self, command: WithdrawSignature) -> None:
+        """Record the withdrawal of a signature.
+
+        Raises ``ValidationError`` for an impossible date, ``NotFoundError`` or ``StaleRecordError``.
+        """
+        with self._store.write(N_("Signature taken back")) as unit:
+            signature = unit.load(CharterSignature, command.id, command.version)
+            if command.withdrawn_on > self._today(unit):
+                raise _build_field_error("withdrawn_on", _FUTURE_DATE_MESSAGE)
+            if command.withdrawn_on < signature.signed_on:
+                raise _build_field_error(
+                    "withdrawn_on",
+                    N_("It was signed on {date}: it cannot have been taken back before."),
+                    date=format_date(signature.signed_on),
+                )
+            signature.withdrawn_on = command.withdrawn_on
+
+    def remove_signature(self, signature_id: int) -> None:
+        """Delete a signature recorded by mistake. Raises ``NotFoundError``."""
+        with self._store.write(N_("Signature deleted")) as unit:
+            unit.delete(unit.get(CharterSignature, signature_id))
+
+    def attach_proof(self, signature_id: int, path: Path) -> None:
+        """Attach the signed form to a signature; fails if the file is too large or unreadable."""
+        self._attach_file(CharterSignature, signature_id, path)
+
+    def attach_document(self, edition_id: int, path: Path) -> None:
+        """Attach the laid-out text to an edition; it is enclosed with requests to sign."""
+        self._attach_file(CharterEdition, edition_id, path)
+
+    def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
+        content, media_type = read_attachment_file(path), guess_type(path.name)[0] or "application/octet-stream"
+        with self._store.write("") as unit:
+            unit.label(N_("“{file}” kept"), file=path.name)
+            _load_record(unit, kind, row_id).digest = store_attachment(
+                unit.session, content, file_name=path.name, media_type=media_type
+            )
+
+    def load_attachment(self, digest: str) -> tuple[str, bytes]:
+        """Return the file name and content of a proof or document. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            content = load_attachment_content(unit.session, digest)
+            return str(
+                unit.session.scalar(select(attachment.c.file_name).where(attachment.c.digest == digest))
+            ), content
+
+    def record_approach(self, command: RecordLobbyingApproach) -> int:
+        """Record a lobbying approach to an official and return its id.
+
+        Raises ``ValidationError`` for a future date, or ``NotFoundError``.
+        """
+        with self._store.write(N_("Approach recorded")) as unit:
+            unit.get(Charter, command.pledge_id)
+            if command.made_on > self._today(unit):
+                raise _build_field_error("made_on", _FUTURE_DATE_MESSAGE)
+            return unit.save(LobbyingApproach, None, command).id
+
+    def remove_approach(self, approach_id: int) -> None:
+        """Delete a lobbying approach recorded by mistake. Raises ``NotFoundError``."""
+        with self._store.write(N_("Approach deleted")) as unit:
+            unit.delete(unit.get(LobbyingApproach, approach_id))
+
+
+def _load_record(
+    unit: WriteUnit, kind: type[CharterSignature | CharterEdition], row_id: int
+) -> CharterSignature | CharterEdition:
+    return unit.get(CharterSignature, row_id) if kind is CharterSignature else unit.get(CharterEdition, row_id)
+
+
+def _is_valid_on(withdrawn_on: date | None, day: date) -> bool:
+    return withdrawn_on is None or withdrawn_on > day
+
+
+def _matches_typed_name(line: SignatoryLine, command: SaveSignature, party_id: int | None) -> bool:
+    """Return whether a line is the signatory typed by name; persons must also match by e-mail."""
+    if (
+        party_id is not None
+        or line.is_person != command.is_person
+        or organisation_name_key(line.name) != organisation_name_key(command.name)
+    ):
+        return False
+    return not line.is_person or (line.id < 0 and line.signatures[0].email.casefold() == command.email.casefold())
+
+
+def _check_kind_change(unit: WriteUnit, command: SaveCharter) -> None:
+    if command.id is not None and unit.get(Charter, command.id).kind is not command.kind:
+        signed = select(CharterSignature.id).join(CharterEdition).where(CharterEdition.pledge_id == command.id)
+        if unit.session.scalar(signed.limit(1)):
+            raise _build_field_error("kind", N_("A text that was signed keeps its kind: make a new text instead."))
+
+
+def _check_no_overlap(name: str, signatures: list[SignatureRow], command: SaveSignature) -> None:
+    """Check that no two signatures of one edition are valid on the same date."""
+    until = next((signature.withdrawn_on for signature in signatures if signature.id == command.id), None)
+    if until is not None and until < command.signed_on:
+        message = N_("It was taken back on {date}: it cannot have been given later.")
+        raise _build_field_error("signed_on", message, date=format_date(until))
+    for signature in signatures:
+        if (
+            signature.id != command.id
+            and _is_valid_on(signature.withdrawn_on, command.signed_on)
+            and _is_valid_on(until, signature.signed_on)
+        ):
+            raise _build_field_error(
+                "name",
+                N_("{name} signed version {number} on {date} already."),
+                name=name,
+                number=signature.number,
+                date=format_date(signature.signed_on),
+            )
+
+
+def _check_signature_date(detail: CharterDetail, edition: EditionRow, signed_on: date) -> None:
+    if signed_on > detail.on:
+        raise _build_field_error("signed_on", _FUTURE_DATE_MESSAGE)
+    if signed_on < edition.dated_on:
+        raise _build_field_error(
+            "signed_on",
+            N_("Version {number} is of {date}: it cannot have been signed before."),
+            number=edition.number,
+            date=format_date(edition.dated_on),
+        )
+
+
+def _check_publication_consent(
+    unit: WriteUnit, names: dict[int, str], command: SaveSignature | RecordSignatures
+) -> None:
+    for party_id, day in queries.load_publication_withdrawals(unit.session).items() if command.is_public else ():
+        if party_id in names and command.signed_on <= day:
+            message = N_("{name} took back the leave to publish its name on {date}: give it again in its record first.")
+            raise _build_field_error("is_public", message, name=names[party_id], date=format_date(day))
+
+
+def _check_opinion_consent(charter: CharterRow, persons: list[str], has_consented: bool) -> None:
+    if persons and charter.kind is CharterKind.MANIFESTO and not has_consented:
+        raise _build_field_error(
+            "has_consented",
+            N_("Signing a manifesto tells an opinion of {name}: ask for express consent, or let an organisation sign."),
+            name=persons[0],
+        )

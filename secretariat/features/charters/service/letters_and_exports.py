@@ -1,0 +1,199 @@
+"""Produce the letters, PDFs and exports of a charter. Imported on first use."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.db.attachments import attachment
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.queries import load_stationery
+from secretariat.features.charters import queries
+from secretariat.features.charters.documents import (
+    SIGNING_FORM_KEY,
+    CharterLetters,
+    build_signatory_poster,
+    build_signing_form,
+)
+from secretariat.features.charters.form_and_poster_pdf import write_signatory_poster, write_signing_forms
+from secretariat.features.charters.models import CharterEdition
+from secretariat.features.charters.rows import CharterDetail, SignatoryLine
+from secretariat.features.charters.rules import SignatureStatus
+from secretariat.features.charters.signatory_export import export_signatories
+from secretariat.features.charters.text import CERTIFICATE, REQUEST, format_edition
+from secretariat.features.mail.queries import load_previous_messages
+from secretariat.features.mail.rows import (
+    Enclosure,
+    MailAttachment,
+    build_addressee,
+    build_guest_recipient,
+    find_already_sent_reason,
+)
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.letterhead import Letterhead
+
+_SKIP_REASONS = {
+    SignatureStatus.SIGNED: N_("has signed this version"),
+    SignatureStatus.WITHDRAWN: N_("took the signature back"),
+}
+
+
+class CharterDocumentsService(LetterServiceBase):
+    """Produce a charter's documents; every method raises ``NotFoundError`` for a deleted one."""
+
+    def build_requests(self, pledge_id: int, only: Collection[int] = ()) -> CharterLetters:
+        """Build the letters asking to sign the current edition, each with a personal signing form.
+
+        Without ``only`` (line ids), addresses all who have yet to sign, and sets aside those already asked.
+        """
+        with self._store.read() as unit:
+            session, on = unit.session, self._today(unit)
+            detail = queries.load_charter_detail(session, pledge_id, on)
+            edition, lines = detail.charter.edition, [line for line in detail.lines if line.id in only] or detail.to_ask
+            recipients = _load_recipients(session, on, lines)
+            already_sent = (
+                {}
+                if only
+                else load_previous_messages(session, REQUEST.name, CharterEdition.__tablename__, edition.id, on)
+            )
+            letter_addressees = []
+            for line in lines:
+                skip_reason: Reason | None = (
+                    (_SKIP_REASONS[line.commitment], {}) if line.commitment in _SKIP_REASONS else None
+                )
+                signed = _("Version {number}", number=line.signature.number) if line.signature else ""
+                letter_addressees.append(
+                    build_addressee(
+                        recipients[line.id],
+                        signed,
+                        skip_reason or find_already_sent_reason(already_sent, recipients[line.id]),
+                    )
+                )
+            annexes = (
+                Enclosure(key=SIGNING_FORM_KEY, label=_("Text to sign")),
+                *_load_document_enclosure(session, edition.digest),
+            )
+            frame = self._load_letter_fields(unit, REQUEST, recipients.values(), attach_letter=False, annexes=annexes)
+            return CharterLetters(
+                **frame,
+                **_build_mailing_fields(detail, _(REQUEST.label)),
+                detail=detail,
+                addressees=tuple(letter_addressees),
+                detail_title=_("Has signed"),
+            )
+
+    def build_certificates(self, pledge_id: int, only: Collection[int] = ()) -> CharterLetters:
+        """Build certificates of signature for all valid signatories, or ``only`` some line ids."""
+        with self._store.read() as unit:
+            session, on = unit.session, self._today(unit)
+            detail = queries.load_charter_detail(session, pledge_id, on)
+            lines = [line for line in detail.signatories if line.id in only or not only]
+            recipients = _load_recipients(session, on, lines)
+            already_sent = (
+                {}
+                if only
+                else load_previous_messages(
+                    session, CERTIFICATE.name, CharterEdition.__tablename__, detail.charter.edition.id, on
+                )
+            )
+            letter_addressees = tuple(
+                build_addressee(
+                    recipients[line.id], exclusion_reason=find_already_sent_reason(already_sent, recipients[line.id])
+                )
+                for line in lines
+            )
+            frame = self._load_letter_fields(unit, CERTIFICATE, recipients.values())
+            return CharterLetters(
+                **frame,
+                **_build_mailing_fields(detail, _(CERTIFICATE.label)),
+                detail=detail,
+                addressees=letter_addressees,
+            )
+
+    def write_certificates(self, pledge_id: int, target: Target, only: Collection[int] = ()) -> int:
+        """Write certificates of signature to one PDF, without recording a mailing; return the count.
+
+        Raises ``UserError`` if none of the lines has a valid signature.
+        """
+        letters = self.build_certificates(pledge_id, only)
+        if not letters.addressees:
+            raise UserError(
+                N_("A certificate is made for who signed the version in force: record the signature first.")
+            )
+        letters.write_pages(target, letters.addressees, ())
+        return len(letters.addressees)
+
+    def write_signing_forms(self, pledge_id: int, target: Target, only: Collection[int] = (), number: int = 0) -> int:
+        """Write a PDF with a signing form per line id in ``only``, or a blank one; return the count.
+
+        ``number`` selects an edition; 0 is the current one.
+        """
+        detail, head = self._load_detail_and_letterhead(pledge_id)
+        lines = [line for line in detail.lines if line.id in only]
+        charter = replace(detail.charter, editions=detail.charter.editions[: number or None])
+        forms = [build_signing_form(charter, line) for line in lines] or [build_signing_form(charter, None)]
+        write_signing_forms(target, head, forms)
+        return len(forms)
+
+    def write_poster(self, pledge_id: int, target: Target) -> int:
+        """Write the public list of signatories as a PDF and return the number of names.
+
+        Raises ``UserError`` if nobody agreed to be published.
+        """
+        detail, head = self._load_detail_and_letterhead(pledge_id)
+        if not detail.published:
+            raise UserError(N_("No signatory of this version has agreed to be published yet."))
+        write_signatory_poster(target, head, build_signatory_poster(detail))
+        return len(detail.published)
+
+    def export_for_website(self, pledge_id: int, target: Path) -> int:
+        """Export the published signatories in the format of the file extension; return their number."""
+        return export_signatories(target, self._load_detail_and_letterhead(pledge_id)[0])
+
+    def _load_detail_and_letterhead(self, pledge_id: int) -> tuple[CharterDetail, Letterhead]:
+        with self._store.read() as unit:
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+            return queries.load_charter_detail(unit.session, pledge_id, letter_stationery.on), build_letterhead(
+                letter_stationery.association, letter_stationery.logo
+            )
+
+
+def _build_mailing_fields(detail: CharterDetail, title: str) -> dict[str, Any]:
+    charter = detail.charter
+    return {
+        "title": title,
+        "subtitle": f"{charter.title} · {format_edition(charter.edition)}",
+        "called": f"{title} · {charter.title}",
+        "about_table": CharterEdition.__tablename__,
+        "about_id": charter.edition.id,
+    }
+
+
+def _load_recipients(session: Session, on: date, lines: Collection[SignatoryLine]) -> dict[int, MemberAddressee]:
+    party_readers = load_addressees(session, on, party_ids=[line.id for line in lines if line.id > 0])
+    return {
+        line.id: party_readers.get(line.id)
+        or build_guest_recipient(
+            line.id, line.name, line.signatures[0].email, person=line.representative, is_person=line.is_person
+        )
+        for line in lines
+    }
+
+
+def _load_document_enclosure(session: Session, digest: str | None) -> tuple[Enclosure, ...]:
+    stored = session.execute(select(attachment).where(attachment.c.digest == digest)).first() if digest else None
+    if stored is None:
+        return ()
+    file = MailAttachment(name=stored.file_name, content=bytes(stored.content), media_type=stored.media_type)
+    return (Enclosure(key="document", label=file.name, is_personal=False, is_printed=False, make=lambda _id: (file,)),)

@@ -1,0 +1,280 @@
+"""Build the forms for a charter, signatures, a withdrawal and an approach to an official."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _, get_choice_labels, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_short_date
+from secretariat.features.charters.commands import (
+    RecordLobbyingApproach,
+    RecordSignatures,
+    SaveCharter,
+    SaveSignature,
+    WithdrawSignature,
+)
+from secretariat.features.charters.rows import CharterRow, LobbyingSummary, SignatoryLine, SignatureRow
+from secretariat.features.charters.rules import CharterKind, SigningMethod
+from secretariat.features.charters.text import format_edition, format_lobbying_status
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_MAX_LISTED_NAMES, _TEXT_HEIGHT = 4, 190
+
+
+def open_charter_dialog(
+    page: Page, charter: CharterRow | None, then: Callable[[int], object], *, is_correction: bool
+) -> FormDialog:
+    """Open a dialog to add a charter, add an edition or correct the current edition."""
+    context, form, text = page.context, FormWidget(), QPlainTextEdit()
+    today, correction_box, saved_ids = (
+        context.today(),
+        QCheckBox(_("Without a new pledge: the signatures hold")),
+        list[int](),
+    )
+    day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Others than members too"))
+    text.setFixedHeight(_TEXT_HEIGHT)
+    form.add("title", _("Title"), QLineEdit(), 8, required=True)
+    form.add("kind", _("Kind"), EnumField(CharterKind, get_choice_labels(CharterKind)), 4)
+    form.add("text", _("Text"), text, required=True)
+    form.add("dated_on", _("Adopted on"), day, 4, required=True)
+    form.add("adopted_by", _("Adopted by"), QLineEdit(), 4)
+    form.add("is_open", _("Who may sign"), is_open, 4)
+    if charter is not None:
+        form.add("is_correction", _("Spelling or layout only"), correction_box)
+
+    def build_command(values: dict[str, Any]) -> SaveCharter:
+        return SaveCharter(id=charter.id if charter else None, version=charter.version if charter else None, **values)
+
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("New text") if charter is None else charter.title,
+        verb=_("Save"),
+        make=build_command,
+        send=lambda command: saved_ids.append(context.opened.charters.save_charter(command)),
+        size=QSize(760, 620),
+        then=lambda: saved_ids and then(saved_ids[-1]),
+        draft_name=f"pledge:{charter.id}:{is_correction}" if charter else "pledge:new",
+    )
+
+    def update_fields(key: str = "") -> None:
+        """Force a manifesto to be open to all, and give a correction the date of its edition."""
+        is_open.setEnabled(form.value("kind") is not CharterKind.MANIFESTO)
+        is_open.setChecked(is_open.isChecked() or not is_open.isEnabled())
+        if charter is not None:
+            edition = charter.edition
+            if key == "is_correction" and day.value() in (today, edition.dated_on):
+                day.set_value(edition.dated_on if correction_box.isChecked() else today)
+            subtitle = _("Version {number}: all are to sign again; former signatures stay in the history.")
+            if correction_box.isChecked():
+                subtitle = _("Version {number} is corrected: nobody signs again.")
+            dialog.set_subtitle(subtitle.format(number=edition.number + (not correction_box.isChecked())))
+
+    values: dict[str, Any] = {"dated_on": today, "kind": CharterKind.CHARTER}
+    if charter is not None:
+        values |= {"title": charter.title, "kind": charter.kind, "is_open": charter.is_open}
+        values |= {
+            "text": charter.edition.text,
+            "adopted_by": charter.edition.adopted_by,
+            "is_correction": is_correction,
+        }
+        values |= {"dated_on": charter.edition.dated_on} if is_correction else {}
+    dialog.begin(values)
+    form.changed.connect(update_fields)
+    update_fields()
+    form.focus("text" if charter else "title")
+    return dialog
+
+
+def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
+    form.add("signed_on", _("Signed on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
+    form.add("is_public", _("Leave to publish"), QCheckBox(_("Yes")), 6)
+    form.add("means", _("How it was signed"), EnumField(SigningMethod, get_choice_labels(SigningMethod)))
+
+
+def _add_consent(form: FormWidget) -> None:
+    form.add("has_consented", _("An opinion is kept on file"), QCheckBox(_("The person gave express consent")))
+
+
+def build_signature_form(
+    context: UiContext,
+    charter: CharterRow,
+    signatory: SignatoryLine | None,
+    existing: SignatureRow | None,
+    defaults: Mapping[str, Any],
+) -> SideForm:
+    """Build the form that records or corrects one signature.
+
+    Consent to publication is never assumed.
+
+    Args:
+        signatory: The listed signatory, or None for a new outsider.
+        existing: The signature to correct, if any.
+        defaults: The date and signing method entered last.
+    """
+    form, is_outsider = FormWidget(), signatory is None or signatory.id < 0
+    is_person, person = signatory is not None and signatory.is_person, QCheckBox(_("A person, in his own name"))
+    if signatory is None or (existing is not None and existing.party_id is None):
+        form.add("name", _("Organisation or person"), QLineEdit(), required=True)
+        form.add("is_person", _("Who signs it"), person)
+    _add_signing_fields(form, context)
+    if not is_person or "name" in form.fields:
+        form.add("signer", _("Signed by"), QLineEdit())
+    form.add("capacity", _("In the capacity of"), QLineEdit())
+    if "signer" in form.fields:
+        form.add("is_signer_public", _("Name of the signer"), QCheckBox(_("It may be published too")))
+    if is_outsider:
+        form.add("email", _("E-mail"), QLineEdit(), help=_("To ask again after a new version."))
+    if charter.kind is CharterKind.MANIFESTO and (is_person or "name" in form.fields):
+        _add_consent(form)
+    if len(charter.editions) > 1:
+        editions = [(edition.number, format_edition(edition)) for edition in reversed(charter.editions)]
+        form.add("number", _("Version that was signed"), ComboField(editions))
+    last = signatory.signature if signatory else None
+    values = {"signed_on": context.today(), "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
+    if signatory is not None:
+        values |= {
+            "signer": signatory.representative,
+            "capacity": signatory.function,
+            "email": last.email if last else "",
+        }
+    form.set_values({key: getattr(existing, key) for key in form.fields} if existing else values)
+
+    def update_fields() -> None:
+        """Show the signer fields for an organisation, and the consent field for a person."""
+        if "name" in form.fields:
+            for key in ("signer", "is_signer_public"):
+                form.fields[key].setVisible(not person.isChecked())
+            if "has_consented" in form.fields:
+                form.fields["has_consented"].setVisible(person.isChecked())
+
+    def build_command(typed: Mapping[str, Any]) -> SaveSignature:
+        arguments: dict[str, Any] = {"name": signatory.name, "is_person": is_person} if signatory else {}
+        arguments |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
+        return SaveSignature(
+            id=existing.id if existing else None,
+            version=existing.version if existing else None,
+            pledge_id=charter.id,
+            party_id=existing.party_id if existing else None if signatory is None or is_outsider else signatory.id,
+            **arguments,
+        )
+
+    side_form = SideForm(
+        _("Change the signature") if existing else _("Record the signature"),
+        signatory.name if signatory else charter.title,
+        form,
+        build_command,
+        verb=_("Save"),
+        drafts=context.drafts,
+        is_long=True,
+        draft_name=f"signature:{existing.id}"
+        if existing
+        else f"signature:new:{charter.edition.id}:{signatory.id if signatory else ''}",
+    )
+    person.toggled.connect(lambda _is_on: update_fields())
+    update_fields()
+    return side_form
+
+
+def build_bulk_signature_form(
+    context: UiContext, charter: CharterRow, lines: Sequence[SignatoryLine], defaults: Mapping[str, Any]
+) -> SideForm:
+    """Build the form that records several signatures with one date, method and consent."""
+    form, names = FormWidget(), [line.name for line in lines]
+    _add_signing_fields(form, context)
+    if charter.kind is CharterKind.MANIFESTO and any(line.is_person for line in lines):
+        _add_consent(form)
+    form.set_values({"signed_on": context.today(), "means": SigningMethod.PAPER, **defaults})
+    if len(names) > _MAX_LISTED_NAMES + 1:
+        names[_MAX_LISTED_NAMES:] = [_("{count} others of them", count=len(names) - _MAX_LISTED_NAMES)]
+    subtitle = _(
+        "{names}: version {number}, signed by the representative of each.",
+        names=format_list(names),
+        number=charter.edition.number,
+    )
+    return SideForm(
+        ngettext("Record {count} signature", "Record {count} signatures", len(lines)),
+        subtitle,
+        form,
+        lambda typed: RecordSignatures(pledge_id=charter.id, line_ids=tuple(line.id for line in lines), **typed),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"signatures:new:{charter.edition.id}",
+    )
+
+
+def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> SideForm:
+    """Build the form that withdraws a signatory's latest signature."""
+    form, signature = FormWidget(), signatory.signatures[0]
+    day = DateEdit(DateTense.PAST, context.today(), today=context.today)
+    form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
+    subtitle = _(
+        "{name} leaves the published lists and is not asked again. The signature of {date} stays in the history.",
+        name=signatory.name,
+        date=format_date(signature.signed_on),
+    )
+    return SideForm(
+        _("Take the signature back"),
+        subtitle,
+        form,
+        lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"signature-withdrawn:{signature.id}",
+    )
+
+
+def build_approach_form(
+    context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
+) -> SideForm:
+    """Build the form that records an approach to an official, above the list of earlier ones."""
+    form, author_edit = FormWidget(), QLineEdit(lobbying.rows[0].made_by if lobbying.rows else "")
+    author_edit.setCompleter(
+        make_completer(sorted({approach.made_by for approach in lobbying.rows}), author_edit, _("Made by"))
+    )
+    form.add(
+        "official",
+        _("Official approached"),
+        QLineEdit(),
+        required=True,
+        help=_("A minister, a deputy, a president of region…"),
+    )
+    form.add("made_on", _("Day"), DateEdit(DateTense.PAST, context.today(), today=context.today), 6, required=True)
+    form.add("made_by", _("Made by"), author_edit, 6, required=True)
+    side_form = SideForm(
+        _("Approaches to officials"),
+        "{}. {}".format(*format_lobbying_status(lobbying)),
+        form,
+        lambda typed: RecordLobbyingApproach(pledge_id=charter.id, **typed),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"approach:new:{charter.id}",
+    )
+    if lobbying.rows:
+        section = SidePanelSection(_("History"))
+        for approach in lobbying.rows:
+            description = column(
+                label(approach.official, wrap=True),
+                label(f"{format_short_date(approach.made_on)} · {approach.made_by}", "small"),
+                spacing=0,
+            )
+            section.add(
+                row((description, 1), icon_button("trash", _("Delete"), on=partial(remove, approach.id), compact=True))
+            )
+        side_form.body.content.insertWidget(1, section)
+    return side_form

@@ -1,0 +1,245 @@
+"""Create the demo committees and their mandates since 2018, with a board of sixteen renewed by thirds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from itertools import count
+from typing import Any
+
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.sample_names import FIRST_NAMES
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+
+LOTS, TERM_YEARS, ELECTED_LOT = 3, 3, 2
+_HISTORY_FROM = date(2018, 1, 1)
+_BUREAU = (
+    (MandateFunction.CO_PRESIDENT, 0),
+    (MandateFunction.CO_PRESIDENT, 0),
+    (MandateFunction.VICE_PRESIDENT, 1),
+    (MandateFunction.VICE_PRESIDENT, 2),
+    (MandateFunction.VICE_PRESIDENT, 3),
+    (MandateFunction.TREASURER, 0),
+    (MandateFunction.SECRETARY, 0),
+    (MandateFunction.DEPUTY_TREASURER, 0),
+)
+# Either co-president may sign; presidents before them signed alone.
+_SIGNATURES = {
+    MandateFunction.PRESIDENT: SignaturePower.SEPARATE,
+    MandateFunction.CO_PRESIDENT: SignaturePower.SEPARATE,
+}
+RAPPORTEUR_SEATS = (2, 4, 5, 6, 7)
+COMMISSION_SEATS = (8, 9, 10, 12, *RAPPORTEUR_SEATS)
+"""Indexes of the board seats whose holders form the label commission."""
+_CLUB_SEATS = (11, 13, 3)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DemoBoard:
+    """Hold the committee ids and the board members in seat order; ``others`` are candidates and former members."""
+
+    committees: Mapping[CommitteeKind, int]
+    people: Sequence[Any]
+    others: Sequence[Any]
+
+    @property
+    def id(self) -> int:
+        return self.committees[CommitteeKind.BOARD]
+
+    def get_lot_members(self, lot: int) -> list[Any]:
+        """Return the board members of a renewal lot, numbered from 0."""
+        return [person for index, person in enumerate(self.people) if index % LOTS == lot]
+
+
+def create_demo_committees(
+    services: Any, profile: DemoProfile, people: Sequence[Any], others: Sequence[Any]
+) -> DemoBoard:
+    """Create the general assembly, the board, the bureau, a commission and a club."""
+    committees = (
+        SaveCommittee(kind=CommitteeKind.ASSEMBLY, name="Assemblée générale", position=0),
+        SaveCommittee(
+            kind=CommitteeKind.BOARD,
+            name="Conseil d’administration",
+            seats=profile.board,
+            min_seats=9,
+            term_months=12 * TERM_YEARS,
+            lots=LOTS,
+            position=1,
+        ),
+        SaveCommittee(kind=CommitteeKind.BUREAU, name="Bureau", seats=len(_BUREAU), position=2),
+        SaveCommittee(kind=CommitteeKind.COMMISSION, name="Commission Label", position=3, is_by_admission=True),
+        SaveCommittee(kind=CommitteeKind.CLUB, name="Club Cybersécurité", position=4),
+    )
+    return DemoBoard(
+        committees={committee.kind: services.committees.save_committee(committee) for committee in committees},
+        people=people[: profile.board],
+        others=others,
+    )
+
+
+def create_demo_mandates(services: Any, board: DemoBoard, elected_on: date, coming_on: date) -> None:
+    """Create the current and past mandates, except those won at the assembly of ``elected_on``."""
+    served: list[tuple[int, date, date]] = []  # (person id, start, end)
+    for index, person in enumerate(board.people):
+        lot = index % LOTS
+        since = _compute_term_start(lot, elected_on)
+        if lot != ELECTED_LOT:
+            # A third of the board leaves at the next assembly, so no mandate may expire earlier.
+            until = coming_on if since.year + TERM_YEARS == coming_on.year else _compute_term_end(since)
+            _save_mandate(
+                services,
+                board.id,
+                person,
+                since,
+                until,
+                lot,
+                _get_seat_function(index),
+                format_officer_title(index, person),
+            )
+        for rank in count(1):
+            if since < _HISTORY_FROM:
+                break
+            until, since = since - timedelta(days=1), date(since.year - TERM_YEARS, 6, 12)
+            holder = (
+                person
+                if rank == 1 and index % 2 == 0
+                else _find_available_person(board.others, served, index, since, until)
+            )
+            served.append((holder.person_id, since, until))
+            function = MandateFunction.PRESIDENT if index == 0 else _get_seat_function(index)
+            _save_mandate(services, board.id, holder, since, until, lot, function, "", ended_on=until)
+    founded_on = date(elected_on.year - 3, 9, 1)
+    for kind, seat_indexes in ((CommitteeKind.COMMISSION, COMMISSION_SEATS), (CommitteeKind.CLUB, _CLUB_SEATS)):
+        for position, index in enumerate(seat_indexes):
+            function = MandateFunction.LEADER if position == 0 else MandateFunction.MEMBER
+            _save_mandate(services, board.committees[kind], board.people[index], founded_on, None, None, function, "")
+
+
+def appoint_bureau_and_co_opt(services: Any, board: DemoBoard, today: date, elected_on: date) -> None:
+    """Record the board's decisions since its election: its bureau, and a seat filled by co-option."""
+    elected = {row.person_id: row for row in services.committees.mandates(board.id) if row.starts_on == elected_on}
+    for index, person in enumerate(board.people):
+        row = elected.get(person.person_id)
+        if row is not None and index < len(_BUREAU):
+            _save_mandate(
+                services,
+                board.id,
+                person,
+                elected_on,
+                row.planned_end_on,
+                ELECTED_LOT,
+                _get_seat_function(index),
+                format_officer_title(index, person),
+                mandate_id=row.id,
+            )
+    bureau = board.committees[CommitteeKind.BUREAU]
+    for index in range(len(_BUREAU)):
+        person = board.people[index]
+        _save_mandate(
+            services,
+            bureau,
+            person,
+            elected_on,
+            None,
+            None,
+            _get_seat_function(index),
+            format_officer_title(index, person),
+        )
+    _co_opt(services, board, today)
+
+
+def is_woman(person: Any) -> bool:
+    """Return whether the person's first name is a female one in the demo's name list."""
+    first = person.name.split(" ")[0]
+    return any(civility == "Mme" and first == name for civility, name in FIRST_NAMES)
+
+
+def format_officer_title(index: int, person: Any) -> str:
+    """Return a vice-president's ranked title, such as « 3e vice-président »; empty for other seats."""
+    function, rank = _BUREAU[index] if index < len(_BUREAU) else (MandateFunction.MEMBER, 0)
+    if function is not MandateFunction.VICE_PRESIDENT:
+        return ""
+    first = ("1re", "1er")[not is_woman(person)]
+    return f"{first if rank == 1 else f'{rank}e'} {'vice-présidente' if is_woman(person) else 'vice-président'}"
+
+
+def _co_opt(services: Any, board: DemoBoard, today: date) -> None:
+    """Make the last board member resign, and co-opt a replacement pending the assembly's ratification."""
+    leaver = board.people[-1]
+    rows = [
+        row for row in services.committees.mandates(board.id) if row.person_id == leaver.person_id and row.is_sitting
+    ]
+    newcomer = board.others[0]
+    for row in rows:
+        services.committees.end_mandate(
+            EndMandate(mandate_id=row.id, ended_on=today - timedelta(days=76), reason="Démission")
+        )
+        services.committees.save_mandate(
+            SaveMandate(
+                body_id=board.id,
+                person_id=newcomer.person_id,
+                organisation_id=newcomer.organisation_id,
+                starts_on=today - timedelta(days=75),
+                origin=MandateOrigin.CO_OPTED,
+                lot=row.lot,
+                replaces_id=row.id,
+            )
+        )
+
+
+def _compute_term_start(lot: int, elected_on: date) -> date:
+    """Return the start date of a lot's current term."""
+    return elected_on if lot == ELECTED_LOT else date(elected_on.year - 1 - lot, 6, 12)
+
+
+def _compute_term_end(since: date) -> date:
+    return since.replace(year=since.year + TERM_YEARS)
+
+
+def _get_seat_function(index: int) -> MandateFunction:
+    return _BUREAU[index][0] if index < len(_BUREAU) else MandateFunction.MEMBER
+
+
+def _find_available_person(
+    people: Sequence[Any], served: Sequence[tuple[int, date, date]], start: int, since: date, until: date
+) -> Any:
+    """Return a person with no mandate in the period. ``start`` varies where the search begins."""
+    ordered = (people[(start * 3 + step) % len(people)] for step in range(len(people)))
+    return next(
+        person
+        for person in ordered
+        if not any(
+            person_id == person.person_id and first <= until and since <= last for person_id, first, last in served
+        )
+    )
+
+
+def _save_mandate(
+    services: Any,
+    body_id: int,
+    person: Any,
+    since: date,
+    until: date | None,
+    lot: int | None,
+    function: MandateFunction,
+    title: str,
+    mandate_id: int | None = None,
+    ended_on: date | None = None,
+) -> None:
+    services.committees.save_mandate(
+        SaveMandate(
+            body_id=body_id,
+            person_id=person.person_id,
+            organisation_id=person.organisation_id,
+            function=function,
+            title=title,
+            starts_on=since,
+            planned_end_on=until,
+            ended_on=ended_on,
+            lot=lot + 1 if lot is not None else None,
+            signature=_SIGNATURES.get(function),
+            mandate_id=mandate_id,
+        )
+    )

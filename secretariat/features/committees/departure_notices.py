@@ -1,0 +1,49 @@
+"""Build notices about mandates that remain active after their holder has left."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import or_, select, tuple_
+
+from secretariat.core.i18n import ngettext
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.members.commit_hooks import find_departures
+
+
+def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield notices about mandates still active although the holder or organisation left or lost a board seat."""
+    yield from _build_bureau_notices(unit)
+    departures = find_departures(unit)
+    if departures is None:
+        return
+    query = (
+        select(Committee.name)
+        .join(Mandate, Mandate.body_id == Committee.id)
+        .where(
+            Mandate.ended_on.is_(None),
+            or_(
+                Mandate.organisation_id.in_(departures.members),
+                Mandate.person_id.in_(departures.members),
+                tuple_(Mandate.person_id, Mandate.organisation_id).in_(departures.contacts),
+            ),
+        )
+        .order_by(Committee.position, Committee.id)
+    )
+    if committee_names := unit.session.scalars(query).all():
+        yield ngettext(
+            "A mandate goes on ({bodies}): end it if it stops too.",
+            "{count} mandates go on ({bodies}): end them if they stop too.",
+            len(committee_names),
+            bodies=", ".join(dict.fromkeys(committee_names)),
+        )
+
+
+def _build_bureau_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield notices about people who leave the board at a renewal but keep a bureau mandate."""
+    created_ids = (id_ for id_, (before, _after) in unit.find_changed_rows(Mandate, "starts_on").items() if not before)
+    for day in {unit.get(Mandate, id_).starts_on for id_ in created_ids}:
+        from secretariat.features.committees.queries.officers_and_declarations import build_remaining_bureau_notices
+
+        yield from build_remaining_bureau_notices(unit.session, day)

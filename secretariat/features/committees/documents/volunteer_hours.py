@@ -1,0 +1,217 @@
+"""Build the volunteer hours documents: timesheets, certificates and the annex to the accounts."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_duration,
+    format_money,
+    format_month_year,
+    format_number,
+    format_short_date,
+)
+from secretariat.core.text_normalization import sort_name
+from secretariat.features.accounting.rows import VolunteerPeriodRow
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rows import Stationery
+from secretariat.features.committees.rows import AnnualVolunteerHours, HoursRow
+from secretariat.features.committees.rules.volunteer_valuation import minutes_to_workdays, sum_volunteer_hours
+from secretariat.features.committees.volunteer_hours_text import format_hours, format_hours_purpose, format_rate_warning
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
+from secretariat.pdf.signature_blocks import DocumentSignatory
+from secretariat.pdf.table_layout import Align, PdfColumn
+
+_LINES_ON_A_PAGE = 22
+
+
+def group_entries_by_person(year: AnnualVolunteerHours) -> list[list[HoursRow]]:
+    """Group a year's entries by person, with people sorted by name and entries by date."""
+    groups = defaultdict(list)
+    for entry in reversed(year.entries):
+        groups[entry.person_id].append(entry)
+    return sorted(groups.values(), key=lambda entries: sort_name(entries[0].person))
+
+
+def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> SectionedSummaryContent:
+    """Build one person's timesheet, to be signed by the volunteer and the association (domain 10.2).
+
+    Entries are grouped by month if they would not fit on one page.
+    """
+    lines: dict[tuple[object, str, str], int] = defaultdict(int)
+    for entry in entries:
+        if len(entries) <= _LINES_ON_A_PAGE:
+            lines[entry.id, format_short_date(entry.given_on), format_hours_purpose(entry)] += entry.minutes
+        else:
+            lines[None, format_month_year(entry.given_on), entry.body or entry.event or entry.task] += entry.minutes
+    minutes, person = sum_volunteer_hours(entries).minutes, entries[0].person
+    firms = dict.fromkeys(entry.organisation for entry in entries if entry.organisation)
+    table = SummarySection(
+        title=_("Time given"),
+        columns=(PdfColumn(title=_("Date"), width=1.6), PdfColumn(title=_("Given to"), width=7), _build_time_column()),
+        rows=[
+            *((when, what, format_duration(time)) for (_id, when, what), time in lines.items()),
+            (_("Total"), "", format_duration(minutes)),
+        ],
+    )
+    declaration = _(
+        "I certify that I gave the association {time} without pay between {first} and {last}, as detailed above.",
+        time=format_hours(minutes),
+        **_format_period(entries, year, stationery.on),
+    )
+    return SectionedSummaryContent(
+        letterhead=build_letterhead(stationery.association, stationery.logo),
+        title=_("Sheet of hours given in {year}", year=str(year)),
+        notes=(" · ".join((person, *firms)),),
+        parts=(table,),
+        closing=(declaration, _("Place and date:")),
+        signatories=(
+            DocumentSignatory(role=_("The volunteer"), name=person),
+            _get_default_signatory(stationery, with_image=False),
+        ),
+    )
+
+
+def build_volunteer_certificate(
+    entries: Sequence[HoursRow], year: int, stationery: Stationery
+) -> SectionedSummaryContent:
+    """Build the certificate of one person's volunteer hours for a year, without monetary value."""
+    association, lines = stationery.association, defaultdict[str, int](int)
+    for entry in entries:
+        lines[entry.body or entry.event or entry.task] += entry.minutes
+    statement = _(
+        "{association} certifies that {person} gave it {time} without pay between {first} and {last}.",
+        association=association.name,
+        time=format_hours(sum_volunteer_hours(entries).minutes),
+        person=entries[0].person,
+        **_format_period(entries, year, stationery.on),
+    )
+    table = SummarySection(
+        title=_("Time given"),
+        columns=(PdfColumn(title=_("Given to"), width=8.6), _build_time_column()),
+        rows=[(what, format_duration(time)) for what, time in sorted(lines.items(), key=lambda line: -line[1])],
+    )
+    dated = _("{city}, {date}", city=association.city, date=format_date(stationery.on))
+    return SectionedSummaryContent(
+        letterhead=build_letterhead(association, stationery.logo),
+        title=_("Attestation of volunteering, {year}", year=str(year)),
+        notes=(entries[0].person,),
+        parts=(table,),
+        closing=(statement, dated if association.city else format_date(stationery.on)),
+        signatories=(_get_default_signatory(stationery, with_image=True),),
+    )
+
+
+def build_volunteering_annex(
+    year: AnnualVolunteerHours, label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
+) -> SectionedSummaryContent:
+    """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
+    totals, code = sum_volunteer_hours(year.entries), year.currency
+    worth, people = format_money(totals.worth, code), len({entry.person_id for entry in year.entries})
+    amount = PdfColumn(title=pgettext("hours", "Worth"), width=1.8, align=Align.RIGHT)
+    purposes = defaultdict(list)
+    for entry in year.entries:
+        purposes[entry.body or (_("Events") if entry.event else _("Other tasks"))].append(entry)
+    sums = sorted(
+        ((name, sum_volunteer_hours(lines)) for name, lines in purposes.items()), key=lambda line: -line[1].minutes
+    )
+    last = (_("Total"), format_duration(totals.minutes), worth)
+    parts = (
+        SummarySection(
+            title=_("Time given"),
+            columns=(PdfColumn(title=_("Given to"), width=6.8), _build_time_column(), amount),
+            rows=[
+                *(
+                    (name, format_duration(subtotal.minutes), format_money(subtotal.worth, code))
+                    for name, subtotal in sums
+                ),
+                last,
+            ],
+        ),
+        SummarySection(
+            title=_("Hourly rates"),
+            columns=(
+                PdfColumn(title=_("Period"), width=5),
+                PdfColumn(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
+                _build_time_column(),
+                amount,
+            ),
+            rows=[
+                (
+                    f"{format_short_date(period.first_on)} – {format_short_date(period.last_on)}",
+                    format_money(period.rate, code),
+                    format_duration(period.minutes),
+                    format_money(period.worth, code),
+                )
+                for period in periods
+            ],
+            texts=tuple(filter(None, (_describe_valuation(year), format_rate_warning(year)))),
+        ),
+        SummarySection(
+            title=_("Entry proposed to the accountant"),
+            columns=(
+                PdfColumn(title=pgettext("books", "Account"), width=6.4),
+                *(
+                    PdfColumn(title=title, width=1.8, align=Align.RIGHT)
+                    for title in (pgettext("books", "Debit"), pgettext("books", "Credit"))
+                ),
+            ),
+            rows=[("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
+            if totals.worth
+            else [],
+            texts=(
+                _(
+                    "Both stand at the foot of the income statement and leave the result as it is. Whether the time "
+                    "of somebody whom a company pays is volunteering is for the accountant to say."
+                ),
+            )
+            if totals.worth
+            else (),
+        ),
+    )
+    counted = ngettext(
+        "{count} person gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
+        "{count} persons gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
+        people,
+        time=format_hours(totals.minutes),
+        days=format_number(minutes_to_workdays(totals.minutes)),
+        fte=format_number(totals.fte),
+    )
+    return SectionedSummaryContent(
+        letterhead=build_letterhead(stationery.association, stationery.logo),
+        parts=parts,
+        title=_("Annex of the accounts: volunteering in {year}", year=label),
+        notes=(counted, _("Drawn up on {date}.", date=format_date(stationery.on))),
+    )
+
+
+def _describe_valuation(year: AnnualVolunteerHours) -> str:
+    kinds = {entry.rate.is_own for entry in year.entries if entry.rate}
+    sentences = (
+        _("One rate for all, that of the day on which the time was given.") if kinds else "",
+        _("Where the association set no rate, it is the gross minimum wage.") if False in kinds else "",
+    )
+    return " ".join(filter(None, sentences))
+
+
+def _build_time_column() -> PdfColumn:
+    return PdfColumn(title=pgettext("hours", "Time"), width=1.4, align=Align.RIGHT)
+
+
+def _format_period(entries: Sequence[HoursRow], year: int, today: date) -> dict[str, str]:
+    """Return the formatted ``first`` and ``last`` dates certified, leaving out the rest of a running year."""
+    last_on = max(min(date(year, 12, 31), today), entries[-1].given_on)
+    return {"first": format_date(date(year, 1, 1)), "last": format_date(last_on)}
+
+
+def _get_default_signatory(stationery: Stationery, *, with_image: bool) -> DocumentSignatory:
+    for signatory in stationery.signatories:
+        if signatory.is_default:
+            return DocumentSignatory(
+                role=signatory.title, name=signatory.name, image=signatory.signature if with_image else None
+            )
+    return DocumentSignatory(role=_("For the association"), name="")

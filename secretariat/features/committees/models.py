@@ -1,0 +1,83 @@
+"""Define the ORM models of committees, mandates, volunteer hours and declarations."""
+
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import Cents, EnumType
+from secretariat.db.model_base import Record
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+
+
+class Committee(Record):
+    """Store a governing or working body: assembly, board, bureau, commission, club or committee."""
+
+    __tablename__ = "body"
+    __extra__ = (UniqueConstraint("name"),)
+
+    kind: Mapped[CommitteeKind] = mapped_column(EnumType(CommitteeKind))
+    name: Mapped[str]
+    seats: Mapped[int | None] = mapped_column(default=None)
+    position: Mapped[int] = mapped_column(default=0)
+    min_seats: Mapped[int | None] = mapped_column(default=None)
+    term_months: Mapped[int | None] = mapped_column(default=None)
+    lots: Mapped[int | None] = mapped_column(default=None)  # 3 if renewed by thirds (CA-3)
+    is_by_admission: Mapped[bool] = mapped_column(default=False)  # false: open to every member (2.4)
+
+
+class Mandate(Record):
+    """Store a person's seat on a committee, with the organisation represented, function, title and dates."""
+
+    __tablename__ = "mandate"
+
+    body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    function: Mapped[MandateFunction] = mapped_column(EnumType(MandateFunction), default=MandateFunction.MEMBER)
+    title: Mapped[str] = mapped_column(default="")
+    starts_on: Mapped[date]
+    planned_end_on: Mapped[date | None] = mapped_column(default=None)
+    ended_on: Mapped[date | None] = mapped_column(default=None)
+    origin: Mapped[MandateOrigin] = mapped_column(EnumType(MandateOrigin), default=MandateOrigin.ELECTED)
+    lot: Mapped[int | None] = mapped_column(default=None)
+    replaces_id: Mapped[int | None] = mapped_column(ForeignKey("mandate.id"), default=None, index=True)
+    ratified_on: Mapped[date | None] = mapped_column(default=None)
+    end_reason: Mapped[str] = mapped_column(default="")
+    signature: Mapped[SignaturePower | None] = mapped_column(EnumType(SignaturePower), default=None)
+
+
+class VolunteerHours(Record):
+    """Store the minutes that a person volunteered for a committee, an event or a task (10.2)."""
+
+    __tablename__ = "hours_given"
+
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
+    event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
+    given_on: Mapped[date] = mapped_column(index=True)
+    minutes: Mapped[int]
+    task: Mapped[str] = mapped_column(default="")
+    is_from_presence: Mapped[bool] = mapped_column(default=False)
+
+
+class HourRate(Record):
+    """Store the value of a volunteer hour from a date on (NET-52)."""
+
+    __tablename__ = "hour_rate"
+    __extra__ = (UniqueConstraint("since"),)
+
+    since: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class Declaration(Record):
+    """Store the declaration of a change of officers, which is due within three months (AG-38)."""
+
+    __tablename__ = "declaration"
+
+    changed_on: Mapped[date]
+    declared_on: Mapped[date | None] = mapped_column(default=None)
+    receipt: Mapped[str] = mapped_column(default="")

@@ -1,0 +1,141 @@
+"""Query committees, mandates and the people who may hold one."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import search_key
+from secretariat.db.statement_cache import Query, alias, cache_statement, find_record_by
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
+from secretariat.features.committees.rules import (
+    PROTOCOL_ORDER,
+    do_periods_overlap,
+    get_mandate_end,
+    is_mandate_active,
+    select_in_office,
+)
+from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.rules import PartyKind
+
+
+def load_committee_rows(session: Session, on: date) -> tuple[CommitteeRow, ...]:
+    """Load all committees in display order, with the number of people in office on a date."""
+    periods_by_committee: dict[int, list[Any]] = {}
+    periods = select(Mandate.body_id, Mandate.starts_on, Mandate.planned_end_on, Mandate.ended_on)
+    for period in session.execute(periods):
+        periods_by_committee.setdefault(period.body_id, []).append(period)
+    return tuple(
+        copy_fields(CommitteeRow, body, sitting_count=len(select_in_office(periods_by_committee.get(body.id, ()), on)))
+        for body in session.scalars(select(Committee).order_by(Committee.position, Committee.id))
+    )
+
+
+def load_mandate_rows(session: Session, on: date, body_id: int | None = None) -> tuple[MandateRow, ...]:
+    """Load the mandates of one committee or of all: active on the date first, then by rank and name."""
+    query = _build_mandates_query(body_id)
+    rows = [
+        copy_fields(
+            MandateRow,
+            mandate,
+            body=body,
+            person=name,
+            sort_key=sort_key,
+            organisation=organisation_name or "",
+            title=format_mandate_title(mandate.function, mandate.title, civility, kind),
+            given_title=mandate.title,
+            is_sitting=is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on),
+            body_kind=kind,
+            replaces=former_name or "",
+        )
+        for mandate, body, kind, name, sort_key, civility, organisation_name, former_name in session.execute(query)
+    ]
+    rows.sort(key=lambda row: (not row.is_sitting, PROTOCOL_ORDER[row.function], row.sort_key, row.id))
+    return tuple(rows)
+
+
+def load_mandates_in_office(session: Session, body_id: int, on: date) -> tuple[MandateRow, ...]:
+    """Load the mandates in office in a committee on a date, in order of rank."""
+    return tuple(select_in_office(load_mandate_rows(session, on, body_id), on))
+
+
+def find_overlapping_mandate(
+    session: Session, *, body_id: int, person_id: int, starts_on: date, end_on: date | None, excluded_id: int | None
+) -> Mandate | None:
+    """Find a person's mandate in a committee that overlaps the given period, or None (CA-1)."""
+    query = select(Mandate).where(Mandate.body_id == body_id, Mandate.person_id == person_id)
+    for mandate in session.scalars(query.order_by(Mandate.starts_on)):
+        period = (mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on))
+        if mandate.id != excluded_id and do_periods_overlap(period, (starts_on, end_on)):
+            return mandate
+    return None
+
+
+def load_committee_mandates(session: Session, body_id: int) -> tuple[Mandate, ...]:
+    """Load all mandate records of a committee, past ones included."""
+    return tuple(session.scalars(select(Mandate).where(Mandate.body_id == body_id)))
+
+
+def is_mandate_replaced(session: Session, mandate_id: int) -> bool:
+    """Return whether another mandate took over this mandate's seat."""
+    return session.scalar(select(Mandate.id).where(Mandate.replaces_id == mandate_id).limit(1)) is not None
+
+
+def find_committee_by_name(session: Session, name: str) -> Committee | None:
+    return find_record_by(session, Committee.name, name)
+
+
+def has_mandates(session: Session, body_id: int) -> bool:
+    return session.scalar(select(Mandate.id).where(Mandate.body_id == body_id).limit(1)) is not None
+
+
+def load_person_choices(session: Session) -> tuple[CommitteePersonChoice, ...]:
+    """Load every person for selection: once per organisation represented, or once if there is none."""
+    person, organisation = alias(Party, "person"), alias(Party, "organisation")
+    query = (
+        select(person.id, person.name, organisation.id, organisation.name)
+        .outerjoin(Contact, (Contact.person_id == person.id) & Contact.until.is_(None))
+        .outerjoin(organisation, organisation.id == Contact.organisation_id)
+        .where(person.kind == PartyKind.PERSON)
+        .order_by(person.sort_key, person.id, organisation.sort_key)
+    )
+    return tuple(
+        CommitteePersonChoice(
+            person_id=person_id,
+            name=name,
+            organisation_id=organisation_id,
+            organisation=organisation_name or "",
+            search_key=search_key(name, organisation_name or ""),
+        )
+        for person_id, name, organisation_id, organisation_name in session.execute(query)
+    )
+
+
+@cache_statement
+def _build_mandates_query(body_id: int | None) -> Query:
+    person, organisation = alias(Party, "person"), alias(Party, "organisation")
+    before, former = alias(Mandate, "before"), alias(Party, "former")
+    query = (
+        select(
+            Mandate,
+            Committee.name,
+            Committee.kind,
+            person.name,
+            person.sort_key,
+            person.civility,
+            organisation.name,
+            former.name,
+        )
+        .join(Committee, Committee.id == Mandate.body_id)
+        .join(person, person.id == Mandate.person_id)
+        .outerjoin(organisation, organisation.id == Mandate.organisation_id)
+        .outerjoin(before, before.id == Mandate.replaces_id)
+        .outerjoin(former, former.id == before.person_id)
+    )
+    return query if body_id is None else query.where(Mandate.body_id == body_id)

@@ -1,0 +1,243 @@
+"""Define the read-only data of committees, mandates, officers and volunteer hours."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
+from secretariat.features.committees.rules.volunteer_valuation import VolunteerRate
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeRow:
+    """Describe a committee; ``sitting_count`` is the number in office and ``term_months`` a mandate's length."""
+
+    id: int
+    version: int
+    kind: CommitteeKind
+    name: str
+    seats: int | None
+    position: int
+    sitting_count: int
+    min_seats: int | None = None
+    term_months: int | None = None
+    lots: int | None = None
+    is_by_admission: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MandateRow:
+    """Describe a mandate; ``title`` is as printed and ``given_title`` as entered.
+
+    ``is_sitting`` means active on the queried date. ``replaces`` names the seat's previous holder. A co-option is
+    pending until ``ratified_on`` is set.
+    """
+
+    id: int
+    version: int
+    body_id: int
+    body: str
+    person_id: int
+    person: str
+    sort_key: str
+    organisation_id: int | None
+    organisation: str
+    function: MandateFunction
+    title: str
+    given_title: str
+    starts_on: date
+    planned_end_on: date | None
+    ended_on: date | None
+    origin: MandateOrigin
+    lot: int | None
+    is_sitting: bool
+    body_kind: CommitteeKind = CommitteeKind.BOARD
+    replaces_id: int | None = None
+    replaces: str = ""
+    ratified_on: date | None = None
+    end_reason: str = ""
+    signature: SignaturePower | None = None
+
+    @property
+    def last_on(self) -> date | None:
+        """Return the actual end date, otherwise the planned one."""
+        return self.ended_on or self.planned_end_on
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteePersonChoice:
+    """Describe a selectable person, acting personally or for an organisation."""
+
+    person_id: int
+    name: str
+    organisation_id: int | None
+    organisation: str
+    search_key: str
+
+
+class CommitteeWarningKind(enum.StrEnum):
+    NO_END = "no_end"
+    OVER = "over"
+    BEFORE_ASSEMBLY = "before_assembly"
+    BELOW_MINIMUM = "below_minimum"
+    ABOVE_SEATS = "above_seats"
+    SUCCESSIVE = "successive"
+    TO_RATIFY = "to_ratify"
+    UNPAID = "unpaid"
+    ORGANISATION = "organisation"
+    GROUP = "group"
+    SIGNATURE = "signature"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeWarning:
+    """Hold an ``N_`` message and values about a mandate, or about the committee if ``mandate_id`` is None."""
+
+    kind: CommitteeWarningKind
+    message: str
+    values: Mapping[str, Any]
+    mandate_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeDetail:
+    """Hold a committee's members and warnings on a date, and the seats to fill by ``assembly_on``.
+
+    If no assembly is planned, ``assembly_on`` is one year ahead and ``has_assembly`` is false.
+    """
+
+    body: CommitteeRow
+    seats: tuple[MandateRow, ...]
+    warnings: tuple[CommitteeWarning, ...]
+    ending: tuple[MandateRow, ...]
+    vacancy_count: int
+    assembly_on: date
+    has_assembly: bool
+
+    @property
+    def to_fill_count(self) -> int:
+        """Return the number of seats that are vacant or expire by the next assembly."""
+        return len(self.ending) + self.vacancy_count
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfficerRow:
+    """Describe an officer with the details required by the prefecture (AG-38).
+
+    ``functions`` are the printed titles; ``signature`` is the power to sign for the association (CA-2).
+    """
+
+    person_id: int
+    civility: str
+    last_name: str
+    first_name: str
+    sort_key: str
+    born_on: date | None
+    profession: str
+    nationality: str
+    domicile: str
+    functions: tuple[str, ...]
+    organisation: str
+    signature: SignaturePower | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfficersDiff:
+    """List the officers who left, joined, changed function or stayed between two dates."""
+
+    changed_on: date
+    outgoing: tuple[OfficerRow, ...]
+    incoming: tuple[OfficerRow, ...]
+    changed: tuple[OfficerRow, ...]
+    unchanged: tuple[OfficerRow, ...]
+
+    @property
+    def is_empty(self) -> bool:
+        return not (self.outgoing or self.incoming or self.changed)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeclarationRow:
+    """Describe a change of officers with its deadline and, once made, its declaration."""
+
+    changed_on: date
+    deadline: DeclarationDeadline
+    days_left: int
+    declared_on: date | None
+    receipt: str
+
+    @property
+    def is_late(self) -> bool:
+        return self.declared_on is None and self.days_left < 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HoursRow:
+    """Describe one entry of volunteer time for a committee, an event or a task.
+
+    ``worth`` is its value at the ``rate`` of its date; both are None if no rate is known.
+    """
+
+    id: int
+    version: int
+    given_on: date
+    person_id: int
+    person: str
+    organisation_id: int | None
+    organisation: str
+    body_id: int | None
+    body: str
+    event_id: int | None
+    event: str
+    task: str
+    minutes: int
+    search_key: str
+    rate: VolunteerRate | None = None
+    worth: Decimal | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberVolunteerTotal:
+    """Hold a year's volunteer minutes for one member: the organisation represented, otherwise the person."""
+
+    party_id: int
+    name: str
+    sort_key: str
+    minutes: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnnualVolunteerHours:
+    """Hold a calendar year's volunteer entries (latest first), totals per member and all known rates."""
+
+    year: int
+    currency: str
+    entries: tuple[HoursRow, ...]
+    sums: tuple[MemberVolunteerTotal, ...]
+    rates: tuple[VolunteerRate, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VolunteerOccasion:
+    """Describe a meeting or event whose attendance can be recorded as volunteer hours.
+
+    ``people`` holds ``(person id, organisation id)`` pairs. ``minutes`` is per person, 0 if unknown.
+    """
+
+    key: str
+    title: str
+    on: date
+    body_id: int | None
+    event_id: int | None
+    minutes: int
+    people: tuple[tuple[int, int | None], ...]
+
+    @property
+    def total_minutes(self) -> int:
+        return self.minutes * len(self.people)

@@ -1,0 +1,193 @@
+"""Manage committees, mandates and the declarations of officers to the prefecture."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from pathlib import Path
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.errors import UndoDependencyError
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
+from secretariat.features.committees import documents, queries
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.documents.officers_list_pdf import write_officers
+from secretariat.features.committees.models import Committee, Declaration, Mandate
+from secretariat.features.committees.queries import composition_and_vacancies, officers_and_declarations
+from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
+from secretariat.features.committees.rules import MandateOrigin
+from secretariat.features.committees.service.mandate_validation import (
+    check_mandate_allowed,
+    load_predecessor,
+    resolve_planned_end,
+)
+from secretariat.features.committees.service.volunteer_hours import VolunteerHoursActions
+from secretariat.features.members.models import Party
+
+
+class CommitteeNameTakenError(UserError):
+    """Raised when another committee has the same name."""
+
+
+class CommitteeInUseError(UserError):
+    """Raised when deleting a committee or mandate that other records refer to."""
+
+
+class NotCoOptedError(UserError):
+    """Raised when ratifying a mandate that is not a co-option."""
+
+
+class MandateDateOrderError(UserError):
+    """Raised when a mandate would end or be ratified before it starts."""
+
+
+class CommitteesService(VolunteerHoursActions):
+    """Provide one method per action on committees, mandates, declarations and volunteer hours."""
+
+    person_choices = query_method(queries.load_person_choices)
+    officers_change = query_method(officers_and_declarations.load_officers_change)
+
+    def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
+        """Return all committees, with the number of people in office on a date (default: today)."""
+        with self._store.read() as unit:
+            return queries.load_committee_rows(unit.session, on or self._today(unit))
+
+    def mandates(self, body_id: int | None = None, on: date | None = None) -> tuple[MandateRow, ...]:
+        """Return the mandates of one committee or of all, past ones included.
+
+        ``is_sitting`` is evaluated on the date ``on`` (default: today).
+        """
+        with self._store.read() as unit:
+            return queries.load_mandate_rows(unit.session, on or self._today(unit), body_id)
+
+    def save_committee(self, command: SaveCommittee) -> int:
+        """Add or update a committee and return its id. Raises ``CommitteeNameTakenError``."""
+        name = collapse_spaces(command.name)
+        with self._store.write(N_("Body “{name}” recorded"), name=name) as unit:
+            existing = queries.find_committee_by_name(unit.session, name)
+            if existing is not None and existing.id != command.body_id:
+                raise CommitteeNameTakenError(
+                    N_("There is already a body named “{name}”: choose another name."), name=name
+                )
+            return unit.save(Committee, command.body_id, command).id
+
+    def remove_committee(self, body_id: int, version: int | None = None) -> None:
+        """Delete an unused committee. Raises ``CommitteeInUseError`` if records refer to it."""
+        with self._store.write("") as unit:
+            body = unit.load(Committee, body_id, version)
+            unit.label(N_("Body “{name}” removed"), name=body.name)
+            if queries.has_mandates(unit.session, body_id):
+                raise CommitteeInUseError(
+                    N_("“{name}” has mandates: it is kept for the record. End its mandates instead."), name=body.name
+                )
+            name = body.name
+            try:
+                unit.delete(body)
+            except UndoDependencyError as error:
+                raise CommitteeInUseError(
+                    N_(
+                        "“{name}” is used by a meeting, an event, an election, a decision or volunteer hours: "
+                        "it is kept for the record."
+                    ),
+                    name=name,
+                ) from error
+
+    def save_mandate(self, command: SaveMandate) -> int:
+        """Add or update a mandate and return its id.
+
+        Raises ``OverlappingMandateError``, ``CoOptionForbiddenError``, ``SeatLimitExceededError`` or
+        ``InvalidPredecessorError``.
+        """
+        assert command.person_id is not None
+        assert command.starts_on is not None
+        with self._store.write("") as unit:
+            person = unit.get(Party, command.person_id)
+            body = unit.get(Committee, command.body_id)
+            unit.label(N_("Mandate of {person} ({body}) recorded"), person=person.name, body=body.name)
+            end_on = resolve_planned_end(unit, body, command, load_predecessor(unit, command))
+            check_mandate_allowed(unit, body, command, end_on, person.name)
+            return unit.save(Mandate, command.mandate_id, command, planned_end_on=end_on).id
+
+    def end_mandate(self, command: EndMandate) -> None:
+        """Record a mandate's actual end date and the reason."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, command.mandate_id, command.version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(
+                N_("Mandate of {person} ended on {date}"), person=person.name, date=format_short_date(command.ended_on)
+            )
+            if command.ended_on < mandate.starts_on:
+                raise MandateDateOrderError(N_("The mandate would end before it starts: check the two dates."))
+            mandate.ended_on = command.ended_on
+            mandate.end_reason = collapse_spaces(command.reason)
+
+    def ratify(self, mandate_id: int, on: date, version: int | None = None) -> None:
+        """Record the date on which the assembly ratified a co-option (CA-4). Raises ``NotCoOptedError``."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, mandate_id, version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(N_("Co-option of {person} ratified"), person=person.name)
+            if mandate.origin is not MandateOrigin.CO_OPTED:
+                raise NotCoOptedError(N_("{person} was not co-opted: there is nothing to ratify."), person=person.name)
+            if on < mandate.starts_on:
+                raise MandateDateOrderError(N_("The mandate would be ratified before it starts: check the two dates."))
+            mandate.ratified_on = on
+
+    def remove_mandate(self, mandate_id: int, version: int | None = None) -> None:
+        """Delete a mandate entered by mistake; real mandates should be ended instead."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, mandate_id, version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(N_("Mandate of {person} removed"), person=person.name)
+            if queries.is_mandate_replaced(unit.session, mandate_id):
+                raise CommitteeInUseError(
+                    N_("Somebody took the seat of {person} over: the mandate is kept for the record."),
+                    person=person.name,
+                )
+            used = N_("{person} was elected in a sitting: the mandate is kept for the record. End it instead.")
+            unit.delete(mandate, while_used=CommitteeInUseError(used, person=person.name))
+
+    def committee_details(self, on: date | None = None, assembly_on: date | None = None) -> tuple[CommitteeDetail, ...]:
+        """Return each committee's members, vacancies and warnings on a date (default: today).
+
+        ``assembly_on`` is the date of the next general assembly, if known.
+        """
+        with self._store.read() as unit:
+            return composition_and_vacancies.load_committee_details(unit.session, on or self._today(unit), assembly_on)
+
+    def officers(self, on: date | None = None) -> tuple[OfficerRow, ...]:
+        """Return the officers at the end of a date (default: today), with the details for the prefecture."""
+        with self._store.read() as unit:
+            return officers_and_declarations.load_officers(unit.session, on or self._today(unit))
+
+    def declarations(self, on: date | None = None) -> tuple[DeclarationRow, ...]:
+        """Return the declared and undeclared changes of officers, latest first."""
+        with self._store.read() as unit:
+            territory = association_queries.load_association_detail(unit.session).territory
+            return officers_and_declarations.load_declarations(unit.session, territory, on or self._today(unit))
+
+    def record_declaration(self, command: RecordDeclaration) -> int:
+        """Save the date and receipt of a declaration to the prefecture, and return its id."""
+        with self._store.write(N_("Declaration of the officers recorded")) as unit:
+            row = officers_and_declarations.find_declaration(unit.session, command.changed_on)
+            row = row or Declaration(changed_on=command.changed_on)
+            row.declared_on, row.receipt = command.declared_on, collapse_spaces(command.receipt)
+            return unit.add(row).id
+
+    def print_officers(
+        self, target: Path, changed_on: date, progress: Progress | None = None, *, invariant: bool = False
+    ) -> int:
+        """Write the PDF list of officers after a change, for the prefecture; return the number of pages."""
+        with self._store.read() as unit:
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
+            signatories = association_queries.load_signatories(unit.session)
+            change = officers_and_declarations.load_officers_change(
+                unit.session, changed_on - timedelta(days=1), changed_on
+            )
+        document = documents.build_officers_list(association, logo, change, signatories)
+        return write_officers(target, document, progress=progress, invariant=invariant)

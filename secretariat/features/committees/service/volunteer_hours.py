@@ -1,0 +1,133 @@
+"""Record, total and print volunteer hours (10.2)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import fields, replace
+from datetime import date
+from pathlib import Path
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.money import InvalidAmountError, check_amount
+from secretariat.core.progress import Progress
+from secretariat.db.statement_cache import find_record_by
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.queries import load_association, load_stationery
+from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
+from secretariat.features.committees.commands import SaveHours, SetHourRate
+from secretariat.features.committees.documents import volunteer_hours
+from secretariat.features.committees.models import HourRate, VolunteerHours
+from secretariat.features.committees.queries import volunteer_hours as queries
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.members.models import Party
+from secretariat.pdf.sectioned_summary import write_summaries, write_summary
+
+
+class NoHoursError(UserError):
+    """Raised when there are no volunteer hours to print."""
+
+    def __init__(self, year: int | str) -> None:
+        super().__init__(N_("No hours are noted for {year}: note some first."), year=str(year))
+
+
+class VolunteerHoursActions(BaseService):
+    """Record, total and print volunteer hours."""
+
+    hours = query_method(queries.load_hours_rows)
+    hours_by_member = query_method(queries.load_hours_by_member)
+    hours_year = query_method(queries.load_hours_year)
+
+    def save_hours(self, command: SaveHours) -> int:
+        """Add or update a volunteer hours entry and return its id."""
+        with self._store.write("") as unit:
+            assert command.person_id is not None
+            person = unit.get(Party, command.person_id)
+            unit.label(N_("Hours of {person} recorded"), person=person.name)
+            return unit.save(VolunteerHours, command.hours_id, command).id
+
+    def add_hours_in_bulk(self, entries: Sequence[SaveHours]) -> None:
+        """Insert many new volunteer hours entries in one action."""
+        names = [field.name for field in fields(SaveHours) if field.name not in ("hours_id", "version")]
+        with self._store.write(N_("Hours given")) as unit:
+            unit.insert_rows(VolunteerHours, [{name: getattr(entry, name) for name in names} for entry in entries])
+
+    def remove_hours(self, hours_id: int, version: int | None = None) -> None:
+        """Delete a volunteer hours entry."""
+        with self._store.write("") as unit:
+            row = unit.load(VolunteerHours, hours_id, version)
+            unit.label(N_("Hours of {person} removed"), person=unit.get(Party, row.person_id).name)
+            unit.delete(row)
+
+    def set_hour_rate(self, command: SetHourRate) -> None:
+        """Set or delete the hourly rate starting on a date, which revalues the hours from that date on.
+
+        Raises ``ValidationError``.
+        """
+        assert command.since is not None
+        with self._store.write(N_("Hourly rate from {date} changed"), date=format_short_date(command.since)) as unit:
+            row = find_record_by(unit.session, HourRate.since, command.since)
+            if command.amount is not None:
+                try:
+                    amount = check_amount(command.amount, load_currency(unit.session))
+                except InvalidAmountError as error:
+                    raise ValidationError({"amount": error}) from None
+                row = row or HourRate(since=command.since)
+                row.amount = amount
+                unit.add(row)
+            elif row is None:
+                raise ValidationError({"amount": UserError(N_("No rate of yours begins on that day: type an amount."))})
+            else:
+                unit.delete(row)
+
+    def print_hours(
+        self,
+        target: Path,
+        year: int,
+        progress: Progress | None = None,
+        *,
+        person_id: int | None = None,
+        is_attestation: bool = False,
+    ) -> int:
+        """Write the timesheets or certificates of one volunteer or all to a PDF; return the number of pages.
+
+        Raises ``NoHoursError``.
+        """
+        with self._store.read() as unit:
+            year_hours = queries.load_hours_year(unit.session, year)
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+        build_document = (
+            volunteer_hours.build_volunteer_certificate if is_attestation else volunteer_hours.build_timesheet
+        )
+        summaries = [
+            build_document(lines, year, letter_stationery)
+            for lines in volunteer_hours.group_entries_by_person(year_hours)
+            if person_id in (None, lines[0].person_id)
+        ]
+        if not summaries:
+            raise NoHoursError(year)
+        return write_summaries(target, summaries, progress)
+
+    def print_hours_annex(self, target: Path, year: int) -> int:
+        """Write the volunteering annex to the accounts as a PDF and return the number of pages.
+
+        Covers the financial year starting in ``year``, or the current one if that has not begun. Raises
+        ``NoHoursError``.
+        """
+        with self._store.read() as unit:
+            association, last_on, today = load_association(unit.session), date(year, 12, 31), self._today(unit)
+            period = compute_membership_period(
+                association.year_kind, association.year_start_month, today if today.year == year else last_on
+            )
+            days = period.starts_on, period.ends_on
+            year_hours = replace(
+                queries.load_hours_year(unit.session, year), entries=queries.load_hours_between(unit.session, *days)
+            )
+            periods = queries.load_hours_by_rate(unit.session, *days)
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+        if not year_hours.entries:
+            raise NoHoursError(period.label)
+        return write_summary(
+            target, volunteer_hours.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
+        )

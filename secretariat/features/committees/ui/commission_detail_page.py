@@ -1,0 +1,304 @@
+"""Show a club or commission: its members and attendees, its meetings and events, and its decisions."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.routes import EventRoute, MeetingRoute, MeetingStep, NewEventRoute
+from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
+from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.ui.calendar_entries import EventCalendarEntry, build_event_entry, build_meeting_entry
+from secretariat.features.meetings.decisions.rows import DecisionRow
+from secretariat.features.meetings.ui.decisions_data_and_columns import build_decision_columns
+from secretariat.ui.context import UiContext
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+PEOPLE, DATES, DECISIONS = "people", "dates", "decisions"
+_YEAR = timedelta(days=365)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClubParticipant:
+    """Describe a club member (with ``mandate_id``) or visitor who attended ``count`` events in twelve months."""
+
+    id: object
+    mandate_id: int | None
+    name: str
+    organisation: str
+    title: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClubPageData:
+    """Hold the data of the selected club, ``body``, which held ``held_count`` events in twelve months."""
+
+    groups: tuple[CommitteeRow, ...]
+    body: CommitteeRow | None = None
+    people: tuple[ClubParticipant, ...] = ()
+    dates: tuple[EventCalendarEntry, ...] = ()
+    decisions: tuple[DecisionRow, ...] = ()
+    held_count: int = 0
+    now: datetime
+
+
+def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
+    """Load the page data of a club or commission, using the first one if ``body_id`` matches none."""
+    now, groups = (
+        app.clock.now(),
+        tuple(committee for committee in app.committees.committees() if committee.kind in JOINABLE_KINDS),
+    )
+    body = next((committee for committee in groups if committee.id == body_id), next(iter(groups), None))
+    if body is None:
+        return ClubPageData(groups=groups, now=now)
+    events = app.events.load_committee_events(body.id)
+    held = [event.id for event in events if event.status is EventStatus.HELD and event.starts_at > now - _YEAR]
+    attendees = {attendee.person_id or attendee.name: attendee for attendee in app.events.comers(held)}
+    people = [
+        ClubParticipant(
+            id=mandate.id,
+            mandate_id=mandate.id,
+            name=mandate.person,
+            organisation=mandate.organisation,
+            title=mandate.title,
+            count=attendance.count if (attendance := attendees.pop(mandate.person_id, None)) else 0,
+        )
+        for mandate in app.committees.mandates(body.id)
+        if mandate.is_sitting
+    ]
+    people += [
+        ClubParticipant(
+            id=f"came:{key}",
+            mandate_id=None,
+            name=attendee.name,
+            organisation=attendee.organisation_name,
+            title="",
+            count=attendee.count,
+        )
+        for key, attendee in attendees.items()
+    ]
+    meetings = (
+        build_meeting_entry(meeting, str(app.zone)) for meeting in app.meetings.meetings() if meeting.body_id == body.id
+    )
+    dates = sorted((*map(build_event_entry, events), *meetings), key=lambda entry: abs(entry.starts_at - now))
+    return ClubPageData(
+        groups=groups,
+        body=body,
+        people=tuple(people),
+        dates=tuple(dates),
+        held_count=len(held),
+        now=now,
+        decisions=app.decisions.decisions(body_id=body.id),
+    )
+
+
+class ClubPage(QWidget):
+    """Show one club or commission. Signals request an editor, with a committee or mandate id.
+
+    ``committee_requested`` carries None for a new committee.
+    """
+
+    person_requested = Signal(int)
+    mandate_requested = Signal(int)
+    committee_requested = Signal(object)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context = context
+        self._group = ClubPageData(groups=(), now=context.opened.clock.now())
+        self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
+        self.choice = with_accessible_name(ComboField(), _("Club or commission"), min_width=200)
+        self.about = ElidedLabel("", "small")
+        self.edit = button(_("Edit the body"), "link", on=lambda: self.committee_requested.emit(self.choice.value()))
+        self.parts = ChipBar()
+        for key, text in (
+            (PEOPLE, pgettext("group", "People")),
+            (DATES, pgettext("events", "Gatherings")),
+            (DECISIONS, _("Decisions")),
+        ):
+            self.parts.add_state(key, text)
+        self.add = button("", icon="plus", compact=True, on=self._add)
+        self.tables = {
+            PEOPLE: RowTableView(
+                RowTableModel(self._people_columns(), group=_get_participant_group), row_height=46, name=_("People")
+            ),
+            DATES: RowTableView(
+                RowTableModel(_date_columns(), group=self._get_date_group), row_height=46, name=_("Dates")
+            ),
+            DECISIONS: RowTableView(RowTableModel(_decision_columns()), row_height=46, name=_("Decisions")),
+        }
+        self._empty = EmptyState("people", "")
+        self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
+        self._head = wrap_layout(column(row(self.choice, (self.about, 1), self.edit), row(self.parts, None, self.add)))
+        self.setLayout(column(self._head, (wrap_in_card(self._stack), 1)))
+        self.choice.activated.connect(lambda _index: self.select_club(self.choice.value()))
+        self.parts.chosen.connect(self._show_part)
+        for signal in (self.tables[PEOPLE].activated_row, self.tables[PEOPLE].edit_requested):
+            signal.connect(self._open_person)
+        self.tables[DATES].activated_row.connect(self._open_date)
+        self.tables[DECISIONS].activated_row.connect(self._open_decision)
+
+    def select_club(self, body_id: int | None) -> None:
+        """Show another club or commission; None keeps the current one."""
+        if body_id is not None:
+            self._live.set_query(partial(load_club_page_data, body_id=body_id), self._show)
+
+    def shown_list(self) -> ExportableList:
+        """Return the current table for export or printing, titled with the club's name."""
+        table_list = build_exportable_list(self.tables[self.parts.current()])
+        return (
+            replace(table_list, title=f"{self._group.body.name} · {table_list.title}")
+            if self._group.body
+            else table_list
+        )
+
+    def _show(self, group: ClubPageData) -> None:
+        self._group, body = group, group.body
+        self._head.setVisible(body is not None)
+        self.choice.set_options([(committee.id, committee.name) for committee in group.groups])
+        for key, rows in ((PEOPLE, group.people), (DATES, group.dates), (DECISIONS, group.decisions)):
+            self.tables[key].rows_model().replace(rows)
+            self.parts.set_counts({key: len(rows)})
+        if body is not None:
+            self.choice.set_value(body.id)
+            self.parts.set_counts({PEOPLE: sum(person.mandate_id is not None for person in group.people)})
+            coming = next(
+                (entry for entry in group.dates if entry.ends_at > group.now and not entry.is_cancelled), None
+            )
+            when = (
+                _("next on {date}", date=format_short_date(coming.starts_at.date())) if coming else _("no date ahead")
+            )
+            self.about.setText(f"{when.capitalize()} · {_(JOINING_LABELS[body.is_by_admission])}")
+        self._show_part()
+
+    def _show_part(self, _key: str = "") -> None:
+        key = self.parts.current()
+        self.add.setText(_("Add somebody") if key == PEOPLE else _("New event"))
+        self.add.setVisible(key != DECISIONS)
+        self.add.setEnabled(not self._context.opened.store.is_read_only)
+        empty = {
+            PEOPLE: (_("Nobody sits here yet"), _("Who comes to its events is shown here too.")),
+            DATES: (_("No event yet"), _("An event belongs here once “Club or commission” says so in its form.")),
+            DECISIONS: (_("No decision yet"), _("What its meetings decide is followed here.")),
+        }[key]
+        if self._group.body is None:
+            empty = _("No club or commission yet"), _("Create one with “New body”.")
+        self._empty.set_texts(*empty)
+        table = self.tables[key]
+        self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))
+
+    def _add(self) -> None:
+        if self.parts.current() == PEOPLE:
+            self.person_requested.emit(self.choice.value())
+        else:
+            self._context.go_to(NewEventRoute(self.choice.value()))
+
+    def _open_person(self, person: ClubParticipant) -> None:
+        if person.mandate_id is not None:
+            self.mandate_requested.emit(person.mandate_id)
+
+    def _open_date(self, entry: EventCalendarEntry) -> None:
+        self._context.go_to((EventRoute if entry.is_event else MeetingRoute)(entry.record_id))
+
+    def _open_decision(self, decision: DecisionRow) -> None:
+        self._context.go_to(MeetingRoute(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
+
+    def _get_date_group(self, entry: EventCalendarEntry) -> tuple[int, str]:
+        return (0, _("To come")) if entry.ends_at > self._group.now else (1, pgettext("events", "Past"))
+
+    def _people_columns(self) -> tuple[TableColumn, ...]:
+        def format_attendance(person: ClubParticipant) -> str:
+            held = self._group.held_count
+            return ngettext("{count} of {held}", "{count} of {held}", person.count, held=held) if held else ""
+
+        return (
+            TableColumn(
+                key="name",
+                title=lambda: _("Person"),
+                kind="two_lines",
+                width=220,
+                min_width=140,
+                stretch=2,
+                second=lambda person: person.organisation,
+            ),
+            TableColumn(key="title", title=lambda: pgettext("mandate", "Function"), width=150, stretch=1),
+            TableColumn(
+                key="count",
+                title=lambda: _("Came in 12 months"),
+                kind="number",
+                width=160,
+                text=format_attendance,
+                value=lambda person: person.count,
+            ),
+        )
+
+
+def _get_participant_group(person: ClubParticipant) -> tuple[int, str]:
+    return (0, _("In the group")) if person.mandate_id is not None else (1, _("Came without being in it"))
+
+
+def _date_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="day",
+            title=lambda: _("Date"),
+            text=lambda entry: format_short_date(entry.starts_at.date()),
+            width=112,
+            value=lambda entry: entry.starts_at.date(),
+        ),
+        TableColumn(
+            key="title",
+            title=lambda: pgettext("event", "Gathering"),
+            kind="two_lines",
+            width=220,
+            min_width=120,
+            stretch=1,
+            second=lambda entry: " · ".join(filter(None, (entry.hour, entry.place))),
+        ),
+        TableColumn(
+            key="present",
+            title=lambda: pgettext("events", "Present"),
+            kind="number",
+            width=84,
+            value=lambda entry: int(entry.present) if entry.present else None,
+        ),
+        TableColumn(
+            key="state",
+            title=lambda: _("State"),
+            kind="pill",
+            width=130,
+            text=lambda entry: entry.state.text,
+            tone=lambda entry: entry.state.tone,
+            sign=lambda entry: entry.state.sign,
+        ),
+    )
+
+
+def _decision_columns() -> list[TableColumn]:
+    """Return the decision columns without the committee and secondary columns."""
+    return [
+        table_column
+        for table_column in build_decision_columns()
+        if table_column.kind != "muted" and table_column.key != "body"
+    ]

@@ -1,0 +1,215 @@
+"""Provide the forms for editing a committee and a mandate."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
+from secretariat.features.committees.rules import (
+    COMMITTEE_KIND_LABELS,
+    JOINABLE_KINDS,
+    JOINING_LABELS,
+    ORIGIN_LABELS,
+    SIGNATURE_LABELS,
+    CommitteeKind,
+    MandateFunction,
+    MandateOrigin,
+    SignaturePower,
+)
+from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import icon_button
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class MandateEditor(RecordEditor):
+    """Edit a mandate and produce a ``SaveMandate`` command for the parent view to run."""
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._mandate: MandateRow | None = None
+        self._today = date.today()
+        self.person = CommitteePersonField()
+        self._kinds: dict[int, CommitteeKind] = {}
+        self.body, self.function = (
+            ComboField([(None, "")]),
+            ComboField([(function, _(function.label)) for function in MandateFunction]),
+        )
+        form = FormWidget()
+        form.add("body_id", _("Body"), self.body)
+        form.add("person", _("Person"), self.person, required=True, check=self.person.check)
+        form.add("function", pgettext("mandate", "Function"), self.function, 6)
+        form.add("title", _("Printed title"), QLineEdit(), 6, help=_("As printed, for example “Co-president”"))
+        signatures = ComboField(
+            [(None, _("Does not sign")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
+        )
+        signature = form.add(
+            "signature", _("Signature"), signatures, help=_("How the statutes let the person bind the association.")
+        )
+        form.add("starts_on", _("Since"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6, required=True)
+        planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
+        form.add("planned_end_on", _("Until (planned)"), planned_end, 6, help=_("Empty: the term of the body"))
+        form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
+        form.add("end_reason", _("Reason of the end"), QLineEdit(), 6, help=_("Resignation, end of the employment…"))
+        self.replaces = ComboField([(None, "—")])
+        self._governing_fields = (
+            signature,
+            form.add("origin", _("Origin"), EnumField(MandateOrigin, ORIGIN_LABELS), 6),
+            form.add("lot", _("Lot of renewal"), CountEdit(), 6),
+            form.add("replaces_id", _("Takes over the seat of"), self.replaces),
+        )
+        super().__init__(
+            form, self._build_command, title=_("New mandate"), verb=_("Record"), drafts=drafts, parent=parent
+        )
+        self.body.currentIndexChanged.connect(lambda _index: self._on_committee_changed())
+
+    def open_mandate(
+        self,
+        committees: Sequence[CommitteeRow],
+        people: Sequence[CommitteePersonChoice],
+        *,
+        mandates: Sequence[MandateRow] = (),
+        mandate: MandateRow | None,
+        body_id: int | None,
+        today: date,
+    ) -> None:
+        """Open the form for a mandate or, if ``mandate`` is None, for a new one in the committee ``body_id``."""
+        self._mandate, self._today = mandate, today
+        self._kinds = {body.id: body.kind for body in committees}
+        self.body.set_options([(body.id, body.name) for body in committees])
+        self.person.set_choices(people)
+        values = dict.fromkeys(self.form.fields) | {
+            "body_id": body_id or (committees[0].id if committees else None),
+            "function": MandateFunction.MEMBER,
+            "starts_on": today,
+            "origin": MandateOrigin.ELECTED,
+        }
+        if mandate is not None:
+            chosen = next(
+                (
+                    choice
+                    for choice in people
+                    if choice.person_id == mandate.person_id and choice.organisation_id == mandate.organisation_id
+                ),
+                CommitteePersonChoice(
+                    person_id=mandate.person_id,
+                    name=mandate.person,
+                    organisation="",
+                    search_key="",
+                    organisation_id=mandate.organisation_id,
+                ),
+            )
+            values = {key: getattr(mandate, key) for key in self.form.fields}
+            values |= {"title": mandate.given_title, "person": chosen}
+            self.person.set_choices([*people, chosen])
+        predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
+        self.replaces.set_options(
+            [
+                (None, "—"),
+                *(
+                    (
+                        other.id,
+                        _(
+                            "{name} ({body}, since {date})",
+                            name=other.person,
+                            body=other.body,
+                            date=format_short_date(other.starts_on),
+                        ),
+                    )
+                    for other in predecessors
+                    if mandate is None or other.id != mandate.id
+                ),
+            ]
+        )
+        name = f"mandate:{mandate.id}" if mandate else "mandate:new"
+        self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
+        self._on_committee_changed()
+
+    @property
+    def _kind(self) -> CommitteeKind:
+        return self._kinds.get(self.body.value(), CommitteeKind.BOARD)
+
+    def _on_committee_changed(self) -> None:
+        """Adapt the function titles, and hide the election and signature fields for clubs and commissions."""
+        self.function.set_options(
+            [(function, format_mandate_title(function, kind=self._kind)) for function in MandateFunction]
+        )
+        for key, field in self.form.fields.items():
+            if field in self._governing_fields:
+                is_recorded = getattr(self._mandate, key, None) not in (None, MandateOrigin.ELECTED)
+                field.setVisible(self._kind not in JOINABLE_KINDS or is_recorded)
+
+    def _build_command(self, values: dict[str, Any]) -> SaveMandate:
+        person: CommitteePersonChoice | None = values.pop("person")
+        return SaveMandate(
+            **{key: value for key, value in values.items() if not self.form.fields[key].isHidden()},
+            person_id=person.person_id if person else None,
+            organisation_id=person.organisation_id if person else None,
+            mandate_id=self._mandate.id if self._mandate else None,
+            version=self._mandate.version if self._mandate else None,
+        )
+
+
+class CommitteeEditor(RecordEditor):
+    """Edit a committee and produce a ``SaveCommittee`` command."""
+
+    delete_requested = Signal(object)  # the CommitteeRow
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._committee: CommitteeRow | None = None
+        form = FormWidget()
+        form.add("name", _("Name"), QLineEdit(), required=True)
+        form.add("kind", pgettext("body", "Kind"), EnumField(CommitteeKind, COMMITTEE_KIND_LABELS), 6)
+        seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
+        form.add("seats", _("Seats"), seats, 6, help=_("Empty: no limit"))
+        form.add("min_seats", _("Fewest persons"), CountEdit(), 6)
+        form.add("term_months", _("Term in months"), CountEdit(), 6, help=_("36 for three years"))
+        form.add("lots", _("Renewed in"), CountEdit(), 6, help=_("Lots: 3 for thirds, or empty"))
+        self.joining = form.add(
+            "is_by_admission",
+            _("Who may join"),
+            ComboField([(option, _(JOINING_LABELS[option])) for option in (False, True)]),
+            help=_("By admission: the group or the board decides on each person who joins."),
+        )
+        super().__init__(form, self._build_command, title=_("New body"), verb=_("Record"), drafts=drafts, parent=parent)
+        form.changed.connect(lambda _key: self._on_kind_changed())
+        self.delete_button = icon_button(
+            "trash", _("Delete the body"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
+        )
+        self.foot.insertWidget(0, self.delete_button)
+
+    def open_committee(self, body: CommitteeRow | None) -> None:
+        """Open the form for a committee, or for a new one if None."""
+        self._committee = body
+        self.delete_button.setVisible(body is not None)
+        values = dict.fromkeys(self.form.fields) | {"kind": CommitteeKind.COMMISSION, "is_by_admission": False}
+        if body is not None:
+            values = {key: getattr(body, key) for key in self.form.fields}
+        name = f"body:{body.id}" if body else "body:new"
+        self.begin(values, title=_("Edit the body") if body else _("New body"), draft_name=name)
+        self._on_kind_changed()
+
+    def _on_kind_changed(self) -> None:
+        """Show the joining option only for committees that members can join."""
+        self.joining.setVisible(self.form.value("kind") in JOINABLE_KINDS)
+
+    def _build_command(self, values: dict[str, Any]) -> SaveCommittee:
+        return SaveCommittee(
+            **values | {"is_by_admission": values["is_by_admission"] and values["kind"] in JOINABLE_KINDS},
+            position=self._committee.position if self._committee else 0,
+            body_id=self._committee.id if self._committee else None,
+            version=self._committee.version if self._committee else None,
+        )

@@ -1,0 +1,262 @@
+"""Show each committee's current members, warnings and seats to fill, and any pending declaration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QGridLayout, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.features.committees.rows import (
+    CommitteeDetail,
+    CommitteeWarning,
+    CommitteeWarningKind,
+    DeclarationRow,
+    MandateRow,
+)
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    JOINABLE_KINDS,
+    JOINING_LABELS,
+    ORIGIN_LABELS,
+    SIGNATURE_LABELS,
+    MandateOrigin,
+)
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_renewal_lots
+from secretariat.features.meetings.rows import AbsenceRow
+from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui.widgets.basic_controls import (
+    LayoutItem,
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    set_layout_spacing,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_MAX_NAMES = 8
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeOverviewData:
+    """Hold the data of the committee overview for one date."""
+
+    today: date
+    details: tuple[CommitteeDetail, ...]
+    declarations: tuple[DeclarationRow, ...]
+    absences: tuple[AbsenceRow, ...] = ()
+
+
+class CommitteeOverviewPage(QWidget):
+    """Show one card per committee; actions are emitted as signals for the parent view."""
+
+    ratify_requested = Signal(int)
+    mandate_requested = Signal(int)
+    committee_requested = Signal(int)
+    person_requested = Signal(int)  # committee id
+    page_requested = Signal(int)  # id of a club or a commission
+    list_requested = Signal(object)
+    declared = Signal(object)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._cards = Panel("window", margins=(0, 0, 8, 0), spacing=12)
+        self.setLayout(column(ScrollColumn(self._cards), spacing=0))
+
+    def show_overview(self, data: CommitteeOverviewData) -> None:
+        """Show the committees, preceded by any pending declaration."""
+        clear_layout(self._cards.content)
+        pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
+        for declaration in pending[:1]:
+            self._cards.add(self._build_pending_declaration(declaration))
+        for detail in data.details:
+            self._cards.add(
+                self._build_committee_card(
+                    detail, [absence for absence in data.absences if absence.body_id == detail.body.id]
+                )
+            )
+        done = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
+        if not pending:
+            self._cards.add(self._build_last_declaration(done, data.today))
+        self._cards.add(None)
+
+    def _build_pending_declaration(self, change: DeclarationRow) -> QWidget:
+        left = (
+            _("The deadline has passed: declare it without delay.")
+            if change.is_late
+            else ngettext("{count} day left.", "{count} days left.", change.days_left)
+        )
+        target, rolled = change.deadline.target, change.deadline.rolled
+        moved = (
+            ""
+            if target == rolled
+            else _("The office is closed that day: {date} is accepted.", date=format_short_date(rolled))
+        )
+        strip = ResultStrip(
+            "bad" if change.is_late else "warn",
+            _(
+                "Change of officers of {date}: to be declared by {target}.",
+                date=format_short_date(change.changed_on),
+                target=format_short_date(target),
+            ),
+            " ".join(part for part in (left, moved) if part),
+        )
+        strip.add_action(
+            button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(change.changed_on))
+        )
+        strip.add_action(button(_("Declared"), on=lambda: self.declared.emit(change)))
+        return strip
+
+    def _build_last_declaration(self, done: DeclarationRow | None, today: date) -> QWidget:
+        text = _("No change of officers waits to be declared.")
+        if done is not None and done.declared_on is not None:
+            receipt = f" · {done.receipt}" if done.receipt else ""
+            text = (
+                _(
+                    "Change of {date} declared on {declared}",
+                    date=format_short_date(done.changed_on),
+                    declared=format_short_date(done.declared_on),
+                )
+                + receipt
+            )
+        changed_on = done.changed_on if done is not None else today
+        print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
+        return wrap_layout(row(label(text, "muted", wrap=True), print_list, None))
+
+    def _build_committee_card(self, detail: CommitteeDetail, absences: Sequence[AbsenceRow]) -> CardPanel:
+        body = detail.body
+        card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
+        count = len(detail.seats)
+        seats_text = (
+            ngettext("{count} person in office", "{count} persons in office", count)
+            if body.seats is None
+            else _("{count} of {seats} seats", count=count, seats=body.seats)
+        )
+        is_short = body.seats is not None and count < body.seats
+        edit = button(_("Edit the body"), "link", compact=True, on=lambda: self.committee_requested.emit(body.id))
+        edit.setAccessibleName(_("Edit “{name}”", name=body.name))
+        card.add(
+            row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)
+        )
+        if body.kind in JOINABLE_KINDS:
+            add = button(_("Add"), "link", icon="plus", compact=True, on=lambda: self.person_requested.emit(body.id))
+            add.setAccessibleName(_("Add somebody to “{name}”", name=body.name))
+            page = button(_("Its page"), "link", compact=True, on=lambda: self.page_requested.emit(body.id))
+            page.setAccessibleName(_("Page of “{name}”", name=body.name))
+            card.add(row(label(_(JOINING_LABELS[body.is_by_admission]), "small"), None, page, add))
+        for warning in detail.warnings:
+            card.add(self._build_warning(warning))
+        for absence in absences:
+            message, values = absence.reason
+            card.add(
+                self._build_warning_row(
+                    _(message, **values), _("Edit"), self.mandate_requested.emit, absence.mandate_id
+                )
+            )
+        if body.kind in GOVERNING_KINDS and detail.to_fill_count:
+            card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
+        if detail.seats:
+            card.add(self._build_seats_grid(detail.seats))
+        else:
+            card.add(label(_("Nobody sits here yet"), "muted"))
+        return card
+
+    def _build_warning(self, warning: CommitteeWarning) -> QWidget:
+        action, name = (
+            (self.ratify_requested, _("Ratified"))
+            if warning.kind is CommitteeWarningKind.TO_RATIFY
+            else (self.mandate_requested, _("Edit"))
+        )
+        return self._build_warning_row(_(warning.message, **warning.values), name, action.emit, warning.mandate_id)
+
+    def _build_warning_row(self, text: str, name: str, emit: Callable[[int], None], mandate_id: int | None) -> QWidget:
+        """Build a warning row, with an action link if it concerns one mandate."""
+        items: list[LayoutItem] = [
+            ThemedIcon("alert", badge_and_gauge_painting.get_tone_text_token("warn"), 16),
+            (label(text, "small", wrap=True), 1),
+        ]
+        if mandate_id is not None:
+            link = button(name, "link", compact=True, on=_bind_mandate_id(emit, mandate_id))
+            link.setAccessibleName(f"{name} – {text}")
+            items.append(link)
+        return wrap_layout(row(*items))
+
+    def _build_seats_grid(self, seats: Sequence[MandateRow]) -> QWidget:
+        holder = QWidget()
+        grid = QGridLayout(holder)
+        set_layout_spacing(grid, 0, 4, 0, 0, spacing=4)
+        grid.setHorizontalSpacing(16)
+        for row_index, seat in enumerate(seats):
+            person = f"{seat.person} — {seat.organisation}" if seat.organisation else seat.person
+            for column_index, text in enumerate((seat.title, person, _format_term(seat))):
+                grid.addWidget(
+                    label(text, "strong" if column_index == 1 else "small", wrap=True), row_index, column_index
+                )
+        for column_index, stretch in enumerate((3, 5, 4)):
+            grid.setColumnStretch(column_index, stretch)
+        return holder
+
+
+def _bind_mandate_id(emit: Callable[[int], None], mandate_id: int) -> Callable[[], None]:
+    return lambda: emit(mandate_id)
+
+
+def _format_term(seat: MandateRow) -> str:
+    """Describe a mandate's term, e.g. « du 12/06/2024 au 12/06/2027 · lot 2 · coopté »."""
+    end = seat.last_on
+    text = (
+        _("since {date}", date=format_short_date(seat.starts_on))
+        if end is None
+        else _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
+    )
+    parts = [text]
+    if seat.lot is not None:
+        parts.append(_("lot {number}", number=seat.lot))
+    if seat.signature is not None:
+        parts.append(_(SIGNATURE_LABELS[seat.signature]).lower())
+    if seat.origin is not MandateOrigin.ELECTED:
+        parts.append(_(ORIGIN_LABELS[seat.origin]).lower())
+    return " · ".join(parts)
+
+
+def _format_seats_to_fill(detail: CommitteeDetail) -> str:
+    """Describe the seats to fill at the next assembly, with the outgoing holders and the vacancies."""
+    count = detail.to_fill_count
+    if detail.has_assembly:
+        text = ngettext(
+            "To fill at the assembly of {date}: {count} seat",
+            "To fill at the assembly of {date}: {count} seats",
+            count,
+            date=format_short_date(detail.assembly_on),
+        )
+    else:
+        text = ngettext(
+            "To fill by {date}: {count} seat",
+            "To fill by {date}: {count} seats",
+            count,
+            date=format_short_date(detail.assembly_on),
+        )
+    names = [mandate.person for mandate in detail.ending[:_MAX_NAMES]]
+    if len(detail.ending) > _MAX_NAMES:
+        names.append(ngettext("{count} other", "{count} others", len(detail.ending) - _MAX_NAMES))
+    parts = [format_list(names)] if names else []
+    if detail.vacancy_count:
+        parts.append(ngettext("{count} empty already", "{count} empty already", detail.vacancy_count))
+    if detail.body.lots and detail.body.seats:
+        parts.append(
+            _(
+                "lots of {sizes} seats",
+                sizes=" / ".join(str(size) for size in compute_renewal_lots(detail.body.seats, detail.body.lots)),
+            )
+        )
+    return f"{text} ({' ; '.join(parts)})" if parts else text

@@ -1,0 +1,1 @@
+"""Provide the person picker that the screens of other features may use."""

@@ -1,0 +1,69 @@
+"""Provide a field that selects a person by name or organisation, with completion."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.committees.rows import CommitteePersonChoice
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.form_to_command import is_submit_key
+
+
+class CommitteePersonField(QLineEdit):
+    """Select a person by typing a name or organisation; the value is None unless exactly one matches."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._choices: dict[str, CommitteePersonChoice] = {}
+        self.setPlaceholderText(_("Name or organisation…"))
+
+    def set_choices(self, choices: Sequence[CommitteePersonChoice]) -> None:
+        """Set the people who can be selected."""
+        self._choices = {_format_choice(choice): choice for choice in choices}
+        self.setCompleter(make_completer(list(self._choices), self, is_closed=True))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Pass Ctrl+Enter on to the parent form."""
+        if is_submit_key(event):
+            event.ignore()  # let the form handle its save shortcut
+        else:
+            super().keyPressEvent(event)
+
+    def value(self) -> CommitteePersonChoice | None:
+        """Return the person matching the text, or None unless exactly one matches."""
+        matches = self._find_matches()
+        return matches[0] if len(matches) == 1 else None
+
+    def ambiguity_message(self) -> str:
+        """Return a message if several people match the text, else an empty string."""
+        if len(self._find_matches()) < 2:
+            return ""
+        return _("Several people answer to “{text}”: choose one in the list.", text=self.text().strip())
+
+    def check(self, value: object) -> tuple[str, str] | None:
+        """Return ``("error", message)`` for the form if no single person is selected, else None."""
+        if isinstance(value, CommitteePersonChoice):
+            return None
+        return "error", self.ambiguity_message() or _(
+            "Nobody has this name: add the person as a contact of a member first."
+        )
+
+    def _find_matches(self) -> list[CommitteePersonChoice]:
+        text = self.text().strip()
+        if not text:
+            return []
+        if text in self._choices:
+            return [self._choices[text]]
+        return [choice for choice in self._choices.values() if matches_search_key(text, choice.search_key)]
+
+    def set_value(self, value: object) -> None:
+        self.setText(_format_choice(value) if isinstance(value, CommitteePersonChoice) else "")
+
+
+def _format_choice(choice: CommitteePersonChoice) -> str:
+    return f"{choice.name} — {choice.organisation}" if choice.organisation else choice.name

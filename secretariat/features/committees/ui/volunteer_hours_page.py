@@ -1,0 +1,308 @@
+"""Show and edit a year's volunteer hours, with the totals per member."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from PySide6.QtCore import QPoint, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_duration, format_number, format_short_date
+from secretariat.features.committees.commands import SaveHours
+from secretariat.features.committees.rows import (
+    AnnualVolunteerHours,
+    CommitteePersonChoice,
+    CommitteeRow,
+    HoursRow,
+    MemberVolunteerTotal,
+    VolunteerOccasion,
+)
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import parse_duration_minutes
+from secretariat.features.committees.rules.volunteer_valuation import minutes_to_workdays
+from secretariat.features.committees.ui.hours_suggestions_and_rate import (
+    HoursSuggestionStrip,
+    build_hours_documents_menu,
+)
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.volunteer_hours_text import (
+    format_hours_purpose,
+    format_hours_summary,
+    format_rate_warning,
+)
+from secretariat.features.events.rows import EventRow
+from secretariat.ui.context import UiContext
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_YEARS, _MEMBER_COLUMN_MIN_WIDTH = 6, 1000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _MemberTotalRow:
+    id: int
+    row: MemberVolunteerTotal
+
+
+def _time_title() -> str:
+    return pgettext("hours", "Time")
+
+
+def _columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="given_on",
+            title=lambda: _("Day"),
+            text=lambda entry: format_short_date(entry.given_on),
+            width=112,
+            sort=lambda entry: entry.given_on,
+        ),
+        TableColumn(
+            key="person",
+            title=lambda: _("Person"),
+            width=140,
+            stretch=1,
+            tip=lambda entry: f"{entry.person}\n{entry.organisation}".strip(),
+        ),
+        TableColumn(key="organisation", title=lambda: _("Member"), kind="muted", width=130, stretch=1),
+        TableColumn(key="to", title=lambda: _("Given to"), text=format_hours_purpose, width=160, stretch=2),
+        TableColumn(
+            key="minutes",
+            title=_time_title,
+            text=lambda entry: format_duration(entry.minutes),
+            width=80,
+            sort=lambda entry: entry.minutes,
+        ),
+    )
+
+
+def _sum_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="name",
+            title=lambda: _("Member"),
+            text=lambda entry: entry.row.name,
+            width=140,
+            stretch=1,
+            sort=lambda entry: entry.row.sort_key,
+        ),
+        TableColumn(
+            key="minutes",
+            title=_time_title,
+            text=lambda entry: format_duration(entry.row.minutes),
+            width=90,
+            sort=lambda entry: entry.row.minutes,
+        ),
+        TableColumn(
+            key="days",
+            title=lambda: _("Days given"),
+            kind="number",
+            width=72,
+            text=lambda entry: format_number(minutes_to_workdays(entry.row.minutes)),
+            value=lambda entry: minutes_to_workdays(entry.row.minutes),
+        ),
+    )
+
+
+class HoursPage(QWidget):
+    """Show the entries on the left and the totals per member on the right.
+
+    ``tools``, ``total`` and ``figures`` are displayed in the parent page's header.
+    """
+
+    year_chosen = Signal(int)
+    entry_requested = Signal(object)
+    removal_requested = Signal(object)
+    rate_requested = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._year_hours: AnnualVolunteerHours | None = None
+        self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
+        self.rate = button(_("Hourly rate"), on=self.rate_requested.emit)
+        self.documents_button = icon_button(
+            "printer", _("Papers of the hours"), kind="secondary", on=self._on_documents_clicked
+        )
+        self.year = with_accessible_name(ComboField(), _("Year"))
+        self.year.activated.connect(lambda _index: self.year_chosen.emit(self.year.value()))
+        self.total = ""
+        self.add = button(_("Record hours"), "primary", icon="plus", on=lambda: self.entry_requested.emit(None))
+        self.model, self.sums = RowTableModel(_columns()), RowTableModel(_sum_columns())
+        self.table = RowTableView(self.model, row_height=32, name=_("Hours given"))
+        self.sum_table = RowTableView(self.sums, row_height=32, name=_("Hours by member"))
+        self.sum_table.setMinimumWidth(330)
+        both = row(spacing=16)
+        self._sums_card = CardPanel(margins=(1,), spacing=0)
+        for table, card, stretch in (
+            (self.table, CardPanel(margins=(1,), spacing=0), 3),
+            (self.sum_table, self._sums_card, 1),
+        ):
+            card.add(table)
+            both.addWidget(card, stretch)
+        self.tools = (self.year, self.rate, self.documents_button, self.add)
+        self.setLayout(column(self.proposal, (both, 1), spacing=10))
+        self.table.menu_requested.connect(
+            lambda position, entries: self._show_documents_menu(position, entries[0]) if entries else None
+        )
+        self.table.activated_row.connect(self.entry_requested.emit)
+        self.table.edit_requested.connect(self.entry_requested.emit)
+        self.table.remove_requested.connect(self.removal_requested.emit)
+
+    def _on_documents_clicked(self) -> None:
+        self._show_documents_menu(
+            self.documents_button.mapToGlobal(self.documents_button.rect().bottomLeft()), self.table.current_row()
+        )
+
+    def _show_documents_menu(self, position: QPoint, entry: HoursRow | None) -> None:
+        if self._year_hours is not None:
+            build_hours_documents_menu(self._context, self, self._year_hours.year, entry).popup(position)
+
+    def set_editor_open(self, is_open: bool) -> None:
+        """Hide the totals while an editor is open beside the entries."""
+        self._sums_card.setVisible(not is_open)
+
+    def set_wide(self, is_wide: bool) -> None:
+        """Show the purpose and days columns only in a wide window."""
+        self.table.column_layout.set_shown("to", is_wide)
+        self.sum_table.column_layout.set_shown("days", is_wide)
+        self.sum_table.setMinimumWidth(330 if is_wide else 230)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show the organisation column only when the page is wide enough."""
+        super().resizeEvent(event)
+        self.table.column_layout.set_shown("organisation", self.width() >= _MEMBER_COLUMN_MIN_WIDTH)
+
+    def show_hours(
+        self, year_hours: AnnualVolunteerHours, this_year: int, occasions: Sequence[VolunteerOccasion]
+    ) -> None:
+        """Show a year's hours, and the hours suggested from attendance."""
+        self.year.set_options([(year, str(year)) for year in range(this_year, this_year - _YEARS, -1)])
+        self.year.set_value(year_hours.year)
+        self._year_hours, entries = year_hours, year_hours.entries
+        self.model.replace(list(entries))
+        self.sums.replace(
+            [_MemberTotalRow(id=member_total.party_id, row=member_total) for member_total in year_hours.sums]
+        )
+        self.proposal.show_occasions(year_hours.year, occasions)
+        summary = " ".join(
+            filter(
+                None,
+                (
+                    format_hours_summary(year_hours) and format_hours_summary(year_hours) + ".",
+                    format_rate_warning(year_hours),
+                ),
+            )
+        )
+        self.figures.setText(summary)
+        minutes = sum(entry.minutes for entry in entries)
+        self.total = ngettext(
+            "{time} given, {count} entry", "{time} given, {count} entries", len(entries), time=format_duration(minutes)
+        )
+
+
+class HoursEditor(RecordEditor):
+    """Edit a volunteer hours entry and produce a ``SaveHours`` command."""
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._entry: HoursRow | None = None
+        self._today = date.today()
+        self._events: dict[int, EventRow] = {}
+        self.person, self.body_field, self.event_field = (
+            CommitteePersonField(),
+            ComboField([(None, "—")]),
+            ComboField([(None, "—")]),
+        )
+        form = FormWidget()
+        form.add("person", _("Person"), self.person, required=True, check=self.person.check)
+        self.day = DateEdit(DateTense.PAST, today=lambda: self._today)
+        form.add("given_on", _("Day"), self.day, 6, required=True)
+        form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("2 h 30, 1,5 or 45 min"))
+        form.add("body_id", _("Body"), self.body_field)
+        form.add("event_id", _("Event"), self.event_field)
+        form.add("task", _("Task"), QLineEdit(), help=_("Preparing the assembly, hosting a stand…"))
+        super().__init__(
+            form, self._build_command, title=_("Record hours"), verb=_("Record"), drafts=drafts, parent=parent
+        )
+        self.event_field.activated.connect(self._on_event_selected)
+
+    def open_hours(
+        self,
+        committees: Sequence[CommitteeRow],
+        events: Sequence[EventRow],
+        people: Sequence[CommitteePersonChoice],
+        *,
+        entry: HoursRow | None,
+        today: date,
+    ) -> None:
+        """Open the form for an entry, or for a new one if None; ``events`` are listed in the given order."""
+        self._entry, self._today = entry, today
+        self._events = {event.id: event for event in events}
+        event_options = [(event.id, f"{format_short_date(event.starts_at)} · {event.title}") for event in events]
+        if entry is not None and entry.event_id is not None and entry.event_id not in self._events:
+            event_options.append((entry.event_id, entry.event))
+        self.event_field.set_options([(None, "—"), *event_options])
+        self.body_field.set_options([(None, "—"), *((body.id, body.name) for body in committees)])
+        values = dict.fromkeys(self.form.fields) | {"given_on": today}
+        if entry is not None:
+            chosen = CommitteePersonChoice(
+                person_id=entry.person_id,
+                name=entry.person,
+                organisation_id=entry.organisation_id,
+                organisation=entry.organisation,
+                search_key="",
+            )
+            people = [*people, chosen]
+            values = {key: getattr(entry, key) for key in self.form.fields} | {"person": chosen}
+        self.person.set_choices(people)
+        name = f"hours:{entry.id}" if entry else "hours:new"
+        self.begin(values, title=_("Edit the hours") if entry else _("Record hours"), draft_name=name)
+
+    def _on_event_selected(self, _index: int) -> None:
+        """Use the event's date for a new entry, unless the user changed the date."""
+        event = self._events.get(self.event_field.value() or 0)
+        if event is not None and self._entry is None and self.day.value() == self._today:
+            self.day.set_value(event.starts_at.date())
+
+    def _build_command(self, values: dict[str, Any]) -> SaveHours:
+        person: CommitteePersonChoice | None = values.pop("person")
+        return SaveHours(
+            **values,
+            person_id=person.person_id if person else None,
+            organisation_id=person.organisation_id if person else None,
+            hours_id=self._entry.id if self._entry else None,
+            version=self._entry.version if self._entry else None,
+        )
+
+
+class DurationEdit(QLineEdit):
+    """Edit a duration such as « 2 h 30 »; the value is in minutes."""
+
+    def checked_value(self) -> int | None:
+        """Return the minutes, or None if empty. Raises ``UserError`` for invalid text."""
+        if not self.text().strip():
+            return None
+        minutes = parse_duration_minutes(self.text())
+        if minutes is None:
+            raise UserError(N_("Type a duration, for example 2 h 30 or 1,5."))
+        return minutes
+
+    def value(self) -> int | None:
+        return parse_duration_minutes(self.text())
+
+    def set_value(self, value: Any) -> None:
+        self.setText(format_duration(value) if isinstance(value, int) else "")

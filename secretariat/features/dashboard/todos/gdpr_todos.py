@@ -1,0 +1,48 @@
+"""Build the dashboard items for personal data requests and the yearly retention review."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import DataRequestsRoute, PeopleToEraseRoute
+from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+
+_URGENT_DAYS, _SOON_DAYS = 3, 10
+
+
+def iter_privacy_todos(context: DashboardContext) -> Iterable[TodoItem]:
+    """Yield a to-do item for each open personal data request, and one if retention periods have expired."""
+    for request in context.privacy.requests:
+        days_left, day = (
+            (request.due_on - context.today).days,
+            locale_formatting.format_short_day_month(request.due_on, context.today),
+        )
+        yield TodoItem(
+            key=f"data-request:{request.id}",
+            icon="lock",
+            tone="bad" if days_left < 0 else "warn",
+            urgency=Urgency.URGENT
+            if days_left <= _URGENT_DAYS
+            else Urgency.TODAY
+            if days_left <= _SOON_DAYS
+            else Urgency.WEEK,
+            title=_("Answer {name} about personal data", name=request.name),
+            detail=_(request.kind.label),
+            when=_("too late since {day}", day=day) if days_left < 0 else _("until {date}", date=day),
+            is_late=days_left < 0,
+            verb=_("Open"),
+            route=DataRequestsRoute(request.id),
+        )
+    if count := context.privacy.lapsed_count:
+        yield TodoItem(
+            key="data-lapsed",
+            urgency=Urgency.WEEK,
+            icon="lock",
+            tone="info",
+            title=_("Go through the personal data, as every year"),
+            detail=ngettext("{count} person was kept long enough", "{count} people were kept long enough", count),
+            verb=_("See"),
+            route=PeopleToEraseRoute(),
+        )

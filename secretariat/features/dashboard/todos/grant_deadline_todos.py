@@ -1,0 +1,40 @@
+"""Build the dashboard items for grant deadlines within 60 days.
+
+A financial report turns red 30 days before its deadline, any other step in its last week.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from secretariat.core.i18n import _
+from secretariat.core.routes import GrantsRoute
+from secretariat.features.dashboard.todos import DashboardContext, TodoItem, TodoOwner, Urgency
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
+
+_URGENT_DAYS = 7
+
+
+def iter_grant_todos(context: DashboardContext) -> Iterable[TodoItem]:
+    """Yield a to-do item for each grant deadline. The funder's steps appear only once late."""
+    for deadline in context.grants:
+        row, is_association_step = deadline.grant, deadline.kind in (*DOSSIER_STEPS, GrantStepKind.CONVENTION)
+        if not is_association_step and deadline.days_left >= 0:
+            continue
+        is_red = is_association_step and deadline.days_left <= (
+            NEAR_DAYS if deadline.kind is GrantStepKind.REPORT else _URGENT_DAYS
+        )
+        yield TodoItem(
+            key=f"subsidy:{row.id}:{deadline.kind}:{deadline.due_on}",
+            owner=TodoOwner.TREASURER,
+            icon="folder",
+            urgency=Urgency.URGENT if is_association_step and deadline.days_left <= _URGENT_DAYS else Urgency.WEEK,
+            tone="bad" if is_red else "warn",
+            title=grants_text.format_deadline_task(deadline),
+            detail=grants_text.format_grant_subtitle(row),
+            when=grants_text.format_grant_deadline(deadline.due_on, context.today),
+            is_late=is_red,
+            verb=_("Open"),
+            route=GrantsRoute(row.id),
+        )

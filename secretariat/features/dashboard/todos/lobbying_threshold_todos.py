@@ -1,0 +1,32 @@
+"""Build the dashboard item for the threshold above which lobbying must be declared (NET-44)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.core.routes import ChartersRoute
+from secretariat.features.charters.text import format_lobbying_status
+from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+
+
+def iter_lobbying_todos(context: DashboardContext) -> Iterable[TodoItem]:
+    """Yield a to-do item once a person nears or exceeds the HATVP lobbying threshold."""
+    lobbying = context.lobbying
+    if lobbying is not None and lobbying.is_near_limit:
+        yield TodoItem(
+            key="lobbying",
+            icon="sign",
+            tone="warn",
+            urgency=Urgency.WEEK,
+            detail=format_lobbying_status(lobbying)[0],
+            title=_("See to the registration with the HATVP")
+            if lobbying.is_over_limit
+            else _("The threshold of the HATVP is near"),
+            when=_("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, context.today))
+            if lobbying.is_over_limit
+            else "",
+            verb=_("See"),
+            route=ChartersRoute(lobbying.rows[0].pledge_id),
+        )

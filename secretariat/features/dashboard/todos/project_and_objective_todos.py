@@ -1,0 +1,93 @@
+"""Build the dashboard items for label projects and for late actions of the objectives."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.routes import ObjectivesRoute, ProjectRoute, RequestProjectNewsRoute
+from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.features.projects.rows import ProjectRow
+from secretariat.features.projects.rules import ProjectStage
+
+_AHEAD_DAYS, _URGENT_DAYS = 7, 2
+_TITLE_BY_STAGE = {
+    ProjectStage.RECEIVED: N_("Check the file of “{title}”"),
+    ProjectStage.REVIEW: N_("Get the marks of “{title}”"),
+    ProjectStage.READY: N_("Put “{title}” to the committee"),
+    ProjectStage.SCHEDULED: N_("Get the marks of “{title}”"),
+}
+
+
+def iter_project_todos(context: DashboardContext) -> Iterable[TodoItem]:
+    """Yield to-do items for project reviews, opinions to notify, follow-ups and late actions.
+
+    A review appears from a week before its deadline until the call for projects closes.
+    """
+    today, to_notify, to_follow_up = context.today, defaultdict(list), []
+    for project in context.projects:
+        stage, due_on = project.stage, project.due_on
+        if stage is ProjectStage.TO_NOTIFY and project.current_opinion is not None:
+            to_notify[project.current_opinion.meeting_id].append(project)
+        elif stage is ProjectStage.FOLLOWED and due_on is not None and due_on <= today and not project.has_news_request:
+            to_follow_up.append(project)
+        elif stage in _TITLE_BY_STAGE and due_on is not None and (due_on - today).days <= _AHEAD_DAYS:
+            is_ready = stage is ProjectStage.SCHEDULED and project.note is not None
+            if today <= project.closes_on and not is_ready:
+                yield _build_project_todo(
+                    project, _(_TITLE_BY_STAGE[stage], title=project.title), project.carrier, due_on, today
+                )
+    for projects in to_notify.values():
+        first = min(projects, key=lambda row: row.closes_on)
+        title = ngettext(
+            "Notify {count} opinion of the committee", "Notify {count} opinions of the committee", len(projects)
+        )
+        yield _build_project_todo(
+            first, title, _summarize_titles([row.title for row in projects]), first.closes_on, today
+        )
+    if to_follow_up:
+        yield TodoItem(
+            key="project-news",
+            urgency=Urgency.WEEK,
+            icon="mail",
+            tone="info",
+            title=ngettext("Ask for news of {count} project", "Ask for news of {count} projects", len(to_follow_up)),
+            detail=_summarize_titles([row.title for row in to_follow_up]),
+            verb=_("Write"),
+            route=RequestProjectNewsRoute(),
+        )
+    if late := context.late_actions:
+        yield TodoItem(
+            key="late-actions",
+            urgency=Urgency.WEEK,
+            icon="compass",
+            tone="warn",
+            title=ngettext("{count} action is late", "{count} actions are late", len(late)),
+            detail=_summarize_titles([action.name for action in late]),
+            verb=_("See"),
+            route=ObjectivesRoute(only_late=True),
+        )
+
+
+def _summarize_titles(titles: Sequence[str]) -> str:
+    """Return the first title and the count of the others, because only one title fits on the line."""
+    return _("{name} and {count} more", name=titles[0], count=len(titles) - 1) if titles[1:] else titles[0]
+
+
+def _build_project_todo(project: ProjectRow, title: str, detail: str, due_on: date, today: date) -> TodoItem:
+    days_left, day = (due_on - today).days, locale_formatting.format_short_day_month(due_on, today)
+    return TodoItem(
+        key=f"project:{project.id}",
+        urgency=Urgency.TODAY if days_left <= _URGENT_DAYS else Urgency.WEEK,
+        icon="tag",
+        tone="bad" if days_left < 0 else "warn",
+        title=title,
+        detail=detail,
+        is_late=days_left < 0,
+        when=_("too late since {day}", day=day) if days_left < 0 else _("until {date}", date=day),
+        verb=_("Open"),
+        route=ProjectRoute(project.id),
+    )

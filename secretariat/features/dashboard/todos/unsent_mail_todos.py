@@ -1,0 +1,99 @@
+"""Build the dashboard items for mail that failed or still has to be sent or posted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import FailedDeliveriesRoute, LettersToPostRoute, MailRoute, NewsletterRoute
+from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+
+_SENDING_GRACE_PERIOD = timedelta(minutes=15)  # newer mailings may still be sending automatically
+
+
+def iter_mailing_todos(context: DashboardContext) -> Iterable[TodoItem]:
+    """Yield to-do items for the newsletter, and for stuck, failed, printed and drafted messages.
+
+    Failures are counted in mailings, to agree with the page that the item opens.
+    """
+    if context.letter is not None:
+        readers = ngettext("{count} reader", "{count} readers", context.letter.reader_count)
+        yield TodoItem(
+            key="letter",
+            urgency=Urgency.TODAY,
+            icon="mail",
+            tone="info",
+            title=_("The letter is ready"),
+            detail=readers,
+            verb=_("Read again"),
+            route=NewsletterRoute(),
+        )
+
+    def summarize(*states: MessageState, created_before: datetime = context.now) -> tuple[int, str, int]:
+        matching = [
+            mailing for mailing in context.mailings if mailing.is_paused or mailing.created_at <= created_before
+        ]
+        matching = [mailing for mailing in matching if mailing.count(states)]
+        titles = [mailing.title for mailing in matching]
+        return (
+            sum(mailing.count(states) for mailing in matching),
+            ", ".join(titles[:1]) + "…" * (len(titles) > 1),
+            len(matching),
+        )
+
+    count, titles, _mailings = summarize(MessageState.WAITING, created_before=context.now - _SENDING_GRACE_PERIOD)
+    if count:
+        title = ngettext("{count} e-mail has not left yet", "{count} e-mails have not left yet", count)
+        yield TodoItem(
+            key="mail-waiting",
+            urgency=Urgency.URGENT,
+            icon="mail",
+            tone="bad",
+            title=title,
+            detail=titles,
+            is_late=True,
+            verb=_("See"),
+            route=MailRoute(),
+        )
+    count, titles, mailings = summarize(*NEEDS_REVIEW_STATES)
+    if count:
+        title = ngettext("{count} mailing to redo", "{count} mailings to redo", mailings)
+        detail = ngettext("{count} reader: {title}", "{count} readers: {title}", count, title=titles)
+        yield TodoItem(
+            key="mail-redo",
+            urgency=Urgency.TODAY,
+            icon="mail",
+            tone="bad",
+            title=title,
+            detail=detail,
+            verb=_("See"),
+            route=FailedDeliveriesRoute(),
+        )
+    count, titles, _mailings = summarize(MessageState.PRINTED)
+    if count:
+        title = ngettext("{count} letter to post", "{count} letters to post", count)
+        yield TodoItem(
+            key="mail-post",
+            urgency=Urgency.TODAY,
+            icon="printer",
+            tone="warn",
+            title=title,
+            detail=titles,
+            verb=_("See"),
+            route=LettersToPostRoute(),
+        )
+    count, titles, _mailings = summarize(MessageState.DRAFTED)
+    if count:
+        title = ngettext("{count} draft to send", "{count} drafts to send", count)
+        yield TodoItem(
+            key="mail-send",
+            urgency=Urgency.TODAY,
+            icon="send",
+            tone="warn",
+            title=title,
+            detail=titles,
+            verb=_("See"),
+            route=MailRoute(),
+        )

@@ -1,0 +1,5 @@
+"""Manage membership dues: scales, campaigns, invoices and payments."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members", "tasks"))

@@ -1,0 +1,1 @@
+"""Define the dues commands of the command line."""

@@ -1,0 +1,264 @@
+"""Define the dues commands: debts; dues list, call, pay, change, instalments."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_year_argument
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json_rows, echo_table
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import DuplicatePaymentError, NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import EUR, get_currency, parse_amount
+from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment
+from secretariat.features.dues.rows import DueRow, format_due_status
+from secretariat.features.dues.rules import ZERO, DueLineKind, PaymentMethod, split_payment
+from secretariat.features.dues.rules.instalments import ScheduledInstalment
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class NoScaleError(UserError):
+    """Raised when dues are called before a scale is recorded."""
+
+
+def add_commands(commands: Any) -> None:
+    """Register ``debts`` and the ``dues`` subcommands."""
+    debts = add_command(commands, "debts", list_debts, _("who owes what, of every year together"), has_json=True)
+    debts.add_argument("--on", metavar=_("DATE"), default="")
+
+    dues = add_command_group(commands, "dues", _("dues called and received"))
+    list_parser = add_command(dues, "list", list_dues, _("what is called, paid, due and late"), has_json=True)
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+
+    call_parser = add_command(dues, "call", call_dues, _("call the dues of a year from all active members"))
+    call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    call_parser.add_argument("--due", metavar=_("DATE"))
+
+    pay_parser = add_command(dues, "pay", record_payment, _("record a payment"))
+    pay_parser.add_argument("number", metavar=_("MEMBER"))
+    pay_parser.add_argument("amount", metavar=_("AMOUNT"))
+    pay_parser.add_argument("--on", metavar=_("DATE"), default="")
+    pay_parser.add_argument("--method", choices=[str(method) for method in PaymentMethod], default="transfer")
+    pay_parser.add_argument("--reference", default="", metavar="TEXT")
+    pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("it is the cheque of this number"))
+    pay_parser.add_argument("--bank", default="", metavar="TEXT")
+    pay_parser.add_argument("--credit", action="store_true", help=_("keep what exceeds the dues as credit"))
+    pay_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
+    pay_parser.add_argument(
+        "--for",
+        dest="debtors",
+        action="append",
+        default=[],
+        metavar=_("MEMBER"),
+        help=_("pay the dues of this member instead"),
+    )
+    pay_parser.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of somebody who is none"))
+    pay_parser.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("keep the cheque until this day"))
+    pay_parser.add_argument("--operation", metavar="TEXT", help=_("a number under which it is recorded only once"))
+
+    change_parser = add_command(dues, "change", change_due, _("add an amount to a due, or take one off"))
+    change_parser.add_argument("reference", metavar=_("REFERENCE"))
+    for kind in DueLineKind:
+        change_parser.add_argument(
+            f"--{kind.replace('_', '-')}", dest=kind, metavar="%" if kind == "vat" else _("AMOUNT")
+        )
+    change_parser.add_argument("--reason", default="", metavar="TEXT")
+
+    instalments_parser = add_command(
+        dues, "instalments", agree_instalments, _("let a due be paid in parts, each by its day")
+    )
+    instalments_parser.add_argument("reference", metavar=_("REFERENCE"))
+    instalments_parser.add_argument("parts", nargs="*", metavar=_("DATE=AMOUNT"))
+
+
+def list_debts(context: CommandContext, arguments: Any) -> None:
+    """Print the unpaid dues of all years as of a date, today by default."""
+    app = context.app
+    rows = app.dues.debts(parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today)
+    if arguments.json:
+        echo_json_rows(rows, "number name reference year called paid balance overdue due_on standing")
+        return
+    currency_code = app.association.detail().currency
+    echo_table(
+        (_("No."), _("Member"), _("Reference"), _("Due date"), _("Balance"), _("State")),
+        [
+            (
+                row.number,
+                row.name,
+                row.reference,
+                format_short_date(row.due_on),
+                format_money(row.balance, currency_code),
+                format_due_status(row),
+            )
+            for row in rows
+        ],
+    )
+    count = len({row.party_id for row in rows})
+    owed = format_money(sum((row.balance for row in rows), ZERO), currency_code)
+    echo(ngettext("{count} member owes {owed}.", "{count} members owe {owed}.", count, owed=owed))
+
+
+def list_dues(context: CommandContext, arguments: Any) -> None:
+    """Print a year's dues with the totals called, received and late."""
+    detail = context.app.dues.campaign_detail(arguments.year)
+    if arguments.json:
+        echo_json_rows(detail.rows, "reference number name year called paid balance due_on standing")
+        return
+
+    def format_amount(amount: Any) -> str:
+        return format_money(amount, detail.currency)
+
+    echo_table(
+        (_("Reference"), _("Member"), _("Called"), _("Received"), _("Balance"), _("Due date"), _("State")),
+        [
+            (
+                row.reference,
+                row.name,
+                format_amount(row.called),
+                format_amount(row.paid),
+                format_amount(row.balance),
+                format_short_date(row.due_on),
+                format_due_status(row),
+            )
+            for row in detail.rows
+        ],
+    )
+    figures = detail.figures
+    echo(
+        _(
+            "Called {called}, received {collected}, late {late}.",
+            called=format_amount(figures.called.amount),
+            collected=format_amount(figures.collected.amount),
+            late=format_amount(figures.late.amount),
+        )
+    )
+
+
+def call_dues(context: CommandContext, arguments: Any) -> None:
+    """Create a year's dues for all active members, and report the members left out."""
+    dues = context.app.dues
+    draft = dues.campaign_draft(arguments.year)
+    if draft.scale_id is None:
+        raise NoScaleError(N_("Record a scale first (Dues ▸ Scale): dues are computed from it."))
+    command = copy_fields(
+        CallDues,
+        draft,
+        due_on=parse_date(arguments.due, DateTense.COMING, draft.called_on) if arguments.due else draft.due_on,
+    )
+    preview = dues.preview_campaign(command)
+    dues.call_dues(command, ConsoleProgress())
+    echo(ngettext("{count} call of dues {year}.", "{count} calls of dues {year}.", preview.count, year=draft.label))
+    for skipped in preview.left_out:
+        echo_error(_("Not called: {name} ({reason})", name=skipped.name, reason=skipped.problem))
+
+
+def record_payment(context: CommandContext, arguments: Any) -> None:
+    """Record a dues payment and print the remaining balance of each member concerned."""
+    from secretariat.features.dues.service.payments import OverpaidError
+
+    app = context.app
+    currency_unit = get_currency(app.association.detail().currency)
+    today = app.today
+    amount = parse_amount(arguments.amount, currency_unit)
+    party_id = None if arguments.unknown else find_member_id(app, arguments.number)
+    debtors = [find_member_id(app, number) for number in arguments.debtors]
+    charges = [due.charge for debtor in debtors for due in app.dues.payment_draft(debtor).dues]
+    command = RecordPayment(
+        party_id=party_id,
+        payer=arguments.number if arguments.unknown else "",
+        paid_on=parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today,
+        amount=amount,
+        method=PaymentMethod.CHEQUE if arguments.cheque else PaymentMethod(arguments.method),
+        cheque_number=arguments.cheque,
+        bank=arguments.bank,
+        reference=arguments.reference,
+        allocation=split_payment(amount, charges).parts if debtors else None,
+        keep_credit=arguments.credit,
+        is_another=arguments.again,
+        deposit_from=parse_date(arguments.bank_from, DateTense.COMING, today) if arguments.bank_from else None,
+        operation=arguments.operation,
+    )
+    try:
+        app.dues.record_payment(command)
+    except OverpaidError as error:
+        raise OverpaidError(N_("{refusal} To keep it: --credit."), refusal=error) from error
+    except DuplicatePaymentError as error:
+        raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
+    for debtor_id in debtors or filter(None, [party_id]):
+        draft = app.dues.payment_draft(debtor_id)
+        echo(
+            _(
+                "Payment recorded for {name}; left to pay: {balance}.",
+                name=draft.name,
+                balance=format_money(draft.owed, currency_unit),
+            )
+        )
+    if arguments.unknown:
+        echo(_("Payment recorded; “payments share” gives it to the dues that it is for."))
+
+
+def change_due(context: CommandContext, arguments: Any) -> None:
+    """Add lines that raise or reduce a due's amount, then print its balance."""
+    app = context.app
+    row = find_due_by_reference(app, arguments.reference)
+    currency_unit = get_currency(app.association.detail().currency)
+    amount_texts = {kind: text for kind in DueLineKind if (text := getattr(arguments, kind))}
+    rate = amount_texts.pop(DueLineKind.VAT, None)
+    command = AddDueLines(
+        id=row.id,
+        version=row.version,
+        amounts={kind: parse_amount(text, currency_unit) for kind, text in amount_texts.items()},
+        vat_rate=parse_amount(rate, EUR) if rate else None,
+        reason=arguments.reason,
+    )
+    app.dues.add_due_lines(command)
+    _echo_due(app, arguments.reference)
+
+
+def agree_instalments(context: CommandContext, arguments: Any) -> None:
+    """Split a due into dated instalments. Without any instalment, the whole amount is due again."""
+    app = context.app
+    row = find_due_by_reference(app, arguments.reference)
+    currency_unit = get_currency(app.association.detail().currency)
+    parts = []
+    for day, _sign, amount in (text.partition("=") for text in arguments.parts):
+        parts.append(
+            ScheduledInstalment(
+                due_on=parse_date(day, DateTense.COMING, app.today), amount=parse_amount(amount, currency_unit)
+            )
+        )
+    app.dues.agree_instalments(AgreeInstalments(id=row.id, version=row.version, parts=tuple(parts)))
+    _echo_due(app, arguments.reference)
+
+
+def find_member_id(app: Application, number: str) -> int:
+    """Return the party id of the member with this number, or raise a not-found error."""
+    party_id = next((row.id for row in app.overview.rows() if row.number == number), None)
+    if party_id is None:
+        raise NotFoundError(N_("No member has the number “{number}”: look at “members list”."), number=number)
+    return party_id
+
+
+def find_due_by_reference(app: Application, reference: str) -> DueRow:
+    """Return the due with this reference, or raise a not-found error."""
+    due = app.dues.find_due(reference)
+    if due is None:
+        raise NotFoundError(N_("No due has the reference “{reference}”: look at “dues list”."), reference=reference)
+    return due
+
+
+def _echo_due(app: Application, reference: str) -> None:
+    row, currency_code = find_due_by_reference(app, reference), app.association.detail().currency
+    echo(
+        _(
+            "{reference}: {called} called, {balance} left, due on {date}.",
+            reference=reference,
+            called=format_money(row.called, currency_code),
+            balance=format_money(row.balance, currency_code),
+            date=format_short_date(row.due_on),
+        )
+    )

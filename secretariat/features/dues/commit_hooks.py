@@ -1,0 +1,114 @@
+"""Provide the commit hooks of dues: notices after an action, and a check against duplicate dues."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import and_, select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.db.statement_cache import alias
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.models import Headcount, Party
+
+
+def build_dues_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield notices about an action's effect on dues.
+
+    Covers debts of archived members, changed headcount brackets, and cancelled invoices still to be posted.
+    """
+    yield from _build_archived_debt_notices(unit)
+    yield from _build_bracket_notices(unit)
+    yield from _build_cancelled_invoice_notices(unit)
+
+
+def check_no_duplicate_due(unit: WriteUnit) -> None:
+    """Raise ``UserError`` if undo or redo restores the due of a member who has since been called again."""
+    changed = unit.find_changed_rows(Due, "cancelled_on") if unit.kind != "do" else {}
+    if not (restored_ids := {id_ for id_, (_before, after) in changed.items() if after["cancelled_on"] is None}):
+        return
+    other = alias(Due, "other")
+    same = (other.party_id == Due.party_id, other.campaign_id == Due.campaign_id, other.id != Due.id)
+    query = select(Due.id, Party.name, other.reference).select_from(Due).join(Party, Party.id == Due.party_id)
+    query = query.join(other, and_(*same)).where(Due.cancelled_on.is_(None), other.cancelled_on.is_(None))
+    for id_, name, reference in unit.session.execute(query.where(Due.id.between(min(restored_ids), max(restored_ids)))):
+        if id_ in restored_ids:
+            raise UserError(
+                N_("{name} was called again for that year, {reference}: first cancel that due."),
+                name=name,
+                reference=reference,
+            )
+
+
+def _get_local_date(unit: WriteUnit) -> date:
+    return unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
+
+
+def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if new headcounts change brackets, since calls are not corrected automatically."""
+    if not (headcounts := unit.find_changed_rows(Headcount, "count")):
+        return
+    from secretariat.features.dues.queries import load_campaign_rows
+    from secretariat.features.dues.queries.declared_headcounts import load_bracket_changes
+    from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
+
+    if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED) or not (campaigns := load_campaign_rows(unit.session)):
+        return
+    party_ids = select(Headcount.party_id).where(Headcount.id.between(min(headcounts), max(headcounts))).correlate(None)
+    detail = load_bracket_changes(unit.session, campaigns[0], _get_local_date(unit), Due.party_id.in_(party_ids))
+    rows = [row for row in detail.rows if row.change] if detail.is_open else []
+    if len(rows) == 1 and (price := rows[0].price) is not None:
+        yield _(
+            "The bracket changes: {price} instead of {called} for {year}. Correct the call in “Dues”, “Headcounts”.",
+            price=format_money(price, detail.currency),
+            called=format_money(price - rows[0].change, detail.currency),
+            year=campaigns[0].label,
+        )
+    elif rows:
+        yield _("{count} members change bracket: correct their calls in “Dues”, “Headcounts”.", count=len(rows))
+
+
+def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice about printed invoices that were cancelled; only the user knows if they were posted."""
+    if not any(change.table == Invoice.__tablename__ for change in unit.row_changes):
+        return
+    from secretariat.features.dues.queries.invoices import is_credited
+
+    printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
+    query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
+    if numbers := unit.session.scalars(query).all():
+        yield _(
+            "Cancelled, but still to be posted: {numbers}. Take the letter out in “Mail”.",
+            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+        )
+
+
+def _build_archived_debt_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if newly archived members still owe dues, since archiving cancels no debt."""
+    archived = {
+        id_ for id_, (_before, after) in unit.find_changed_rows(Party, "is_archived").items() if after["is_archived"]
+    }
+    if not archived:
+        return
+    from secretariat.features.dues.queries import load_unpaid_dues  # every action comes here, and few need it
+    from secretariat.features.dues.queries.scales import load_currency
+
+    of_archived = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))
+    if owed := [
+        due for due in load_unpaid_dues(unit.session, _get_local_date(unit), of_archived) if due.party_id in archived
+    ]:
+        yield ngettext(
+            "{count} due is still owed ({amount}): see “Dues”.",
+            "{count} dues are still owed ({amount}): see “Dues”.",
+            len(owed),
+            amount=format_money(sum((due.balance for due in owed), ZERO), load_currency(unit.session).code),
+        )

@@ -1,0 +1,116 @@
+"""Create three years of demo dues: a scale, campaigns, and payments that leave some members in arrears."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from random import Random
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
+from secretariat.features.dues.rules import PaymentMethod, Prorata
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+
+if TYPE_CHECKING:
+    from secretariat.core.progress import Progress
+    from secretariat.demo.association_profiles import DemoProfile
+
+YEARS = 3
+BANKS = ("Banque du Val", "Crédit de l’Estuaire", "Caisse des Deux-Rives")
+_METHOD_WEIGHTS = (
+    (PaymentMethod.TRANSFER, 62),
+    (PaymentMethod.CHEQUE, 24),
+    (PaymentMethod.CARD, 9),
+    (PaymentMethod.DEBIT, 5),
+)
+
+
+def create_demo_scale(services: Any, profile: DemoProfile, categories: Mapping[str, int], today: date) -> int:
+    """Create the dues scale and return its id.
+
+    Companies pay by headcount, public bodies a flat amount, and honorary members nothing.
+    """
+    lines = [
+        ScaleLineRow(category_id=categories["company"], from_headcount=low, to_headcount=high, amount=amount)
+        for low, high, amount in profile.brackets
+    ]
+    for kind, amount in (("public", profile.flat_dues), ("honorary", Decimal(0))):
+        lines.append(ScaleLineRow(category_id=categories[kind], from_headcount=0, to_headcount=None, amount=amount))
+    command = SaveScale(
+        name=f"Barème {today.year - YEARS + 1}",
+        effective_on=date(today.year - YEARS + 1, 1, 1),
+        prorata=Prorata.MONTH,
+        lines=tuple(lines),
+    )
+    return int(services.dues.save_scale(command))
+
+
+def create_demo_dues(
+    services: Any, random: Random, profile: DemoProfile, scale_id: int, today: date, progress: Progress
+) -> None:
+    """Call each year's dues and record payments: nearly all for past years, about 80 % for this one."""
+    joined = {row.id: row.joined_on for row in services.overview.rows(today)}
+    for year in range(today.year - YEARS + 1, today.year + 1):
+        called_on = min(date(year, 1, 4), today)
+        services.dues.call_dues(
+            CallDues(
+                year=year,
+                starts_on=date(year, 1, 1),
+                ends_on=date(year, 12, 31),
+                called_on=called_on,
+                due_on=date(year, 2, 28),
+                scale_id=scale_id,
+                prorata=Prorata.MONTH,
+            ),
+            progress,
+        )
+        detail = services.dues.campaign_detail(year, today)
+        if year == today.year and detail.uncalled_count:
+            services.dues.call_missing_dues(
+                CallMissingDues(campaign_id=detail.campaign.id, called_on=today, due_on=today + timedelta(days=30)),
+                progress,
+            )
+            detail = services.dues.campaign_detail(year, today)
+        payments = [
+            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.localize(payment.bank))
+            for row in detail.rows
+            if row.balance > 0
+            for payment in _generate_payments(random, row, year, today, called_on)
+        ]
+        payments.sort(key=lambda payment: payment.paid_on)
+        services.dues.record_payments(payments, progress)
+
+
+def _generate_payments(random: Random, row: Any, year: int, today: date, called_on: date) -> list[RecordPayment]:
+    chance = random.random()
+    if year < today.year:
+        if chance < 0.012:
+            return []
+    elif chance < 0.10:
+        return []
+    paid_fraction = Decimal(1)
+    if year == today.year and 0.10 <= chance < 0.13:
+        paid_fraction = Decimal("0.5")
+    paid_on = called_on + timedelta(days=int(random.triangular(2, 120 if year < today.year else 100, 30)))
+    if paid_on > today:
+        if chance < 0.6:
+            return []
+        paid_on = today
+    amount = (row.balance * paid_fraction).quantize(Decimal(1)) if paid_fraction != 1 else row.balance
+    method = random.choices(
+        [choice for choice, _ in _METHOD_WEIGHTS], weights=[weight for _, weight in _METHOD_WEIGHTS]
+    )[0]
+    return [
+        RecordPayment(
+            party_id=row.party_id,
+            paid_on=paid_on,
+            amount=amount,
+            method=method,
+            cheque_number=str(random.randint(1_000_000, 9_999_999)) if method is PaymentMethod.CHEQUE else "",
+            bank=random.choice(BANKS) if method is PaymentMethod.CHEQUE else "",
+            reference=row.reference,
+            allocation={row.id: amount},
+        )
+    ]

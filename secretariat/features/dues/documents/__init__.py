@@ -1,0 +1,147 @@
+"""Build the blocks of dues letters: tables of dues and payments, payment instructions, headcount coupon."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from decimal import Decimal
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_date, format_iban, format_money, format_short_date
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
+from secretariat.features.dues.rows import DueRow, PaymentRow
+from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
+from secretariat.features.dues.text import format_payment_method
+from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, ReplyCoupon
+
+_MAX_REFERENCE_LENGTH = 140
+
+
+def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
+    """Build a letter table with one row per due, and a total if there are several."""
+
+    def format_sum(amounts: Iterable[Decimal]) -> str:
+        total = sum(amounts, ZERO)
+        return format_money(total, currency) if total else NOTHING
+
+    return LetterTable(
+        titles=(
+            pgettext("one year", "Dues"),
+            _("Reference"),
+            _("Called on"),
+            _("Amount"),
+            _("Received"),
+            _("Left to pay"),
+        ),
+        rows=tuple(
+            (
+                due.label,
+                due.reference,
+                format_short_date(due.called_on),
+                *(format_sum([amount]) for amount in (due.called, due.paid, due.balance)),
+            )
+            for due in dues
+        ),
+        total=(
+            _("Total"),
+            "",
+            "",
+            format_sum(due.called for due in dues),
+            format_sum(due.paid for due in dues),
+            format_sum(due.balance for due in dues),
+        )
+        if len(dues) > 1
+        else (),
+        figures=frozenset({3, 4, 5}),
+    )
+
+
+def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> LetterTable:
+    """Build a letter table with one row per payment and per refund.
+
+    The payment number serves as the receipt number.
+    """
+    total = sum((payment.received for payment in payments), ZERO)
+    rows: list[tuple[str, ...]] = []
+    for payment in payments:
+        rows.append(
+            (
+                payment.number,
+                format_short_date(payment.paid_on),
+                format_payment_method(payment.method, payment.cheque_number),
+                payment.allocated_to or NOTHING,
+                format_money(payment.amount, currency),
+            )
+        )
+        rows += [
+            (
+                payment.number,
+                format_short_date(refund.refunded_on),
+                format_payment_method(refund.method, ""),
+                _("Refunded"),
+                format_money(-refund.amount, currency),
+            )
+            for refund in payment.refunds
+        ]
+    return LetterTable(
+        titles=(_("Receipt no."), _("Date"), _("Means"), _("For"), _("Amount")),
+        rows=tuple(rows),
+        total=(_("Total"), "", "", "", format_money(total, currency)) if len(rows) > 1 else (),
+        figures=frozenset({4}),
+    )
+
+
+def build_payment_instructions(association: AssociationDetail, owed: Decimal, reference: str) -> PaymentInstructions:
+    """Build the « How to pay » block for transfer or cheque, with a transfer QR code for euros."""
+    amount = format_money(owed, association.currency)
+    holder = association.account_holder or association.name
+    transfer = (
+        ((_("Transfer to"), holder), (_("IBAN"), format_iban(association.iban)), (_("BIC"), association.bic))
+        if association.iban
+        else ()
+    )
+    lines = (
+        *transfer,
+        (_("Reference to quote"), reference),
+        (_("Amount"), amount),
+        (_("Order of the cheque"), holder),
+    )
+    is_euro = association.currency == "EUR"
+    return PaymentInstructions(
+        title=_("How to pay"),
+        lines=tuple(line for line in lines if line[1]),
+        code=build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
+        if is_euro
+        else "",
+    )
+
+
+def join_due_references(dues: Sequence[DueRow]) -> str:
+    """Join as many due references as fit in the 140 characters of a bank transfer label."""
+    text = ""
+    for due in dues:
+        longer = f"{text} {due.reference}".strip()
+        if len(longer) > _MAX_REFERENCE_LENGTH:
+            break
+        text = longer
+    return text
+
+
+def build_headcount_coupon(association: AssociationDetail, debtor: Debtor, due: DueRow) -> ReplyCoupon:
+    """Build the reply coupon on which a member declares its number of employees."""
+    reader = debtor.reader
+    return ReplyCoupon(
+        title=_("Headcount of {name} (member no. {number})", name=reader.name, number=reader.number),
+        labels=(
+            _("Number of employees on {date}", date=format_date(get_headcount_date(due.starts_on, due.called_on))),
+            _("Name, date and signature"),
+        ),
+        return_text=_(
+            "To be returned, even if the headcount is the same: {address}. It is used to compute your dues; you may "
+            "see it and have it corrected at any time.",
+            address=association.email or f"{association.name}, {format_registered_address(association)}",
+        ),
+    )

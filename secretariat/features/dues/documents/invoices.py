@@ -1,0 +1,144 @@
+"""Render invoices and credit notes as letters; the template may change, the issued data never does."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.features.dues.documents import build_payment_instructions
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.invoices import InvoiceRow
+from secretariat.features.dues.text.letter_template_types import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
+from secretariat.features.mail.correspondence import LETTER, LetterCorrespondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvoiceLetters(LetterCorrespondence):
+    """Render one invoice or credit note per party id; the amount to pay follows the current state of the due."""
+
+    invoices: Mapping[int, InvoiceRow]
+    dues: Mapping[int, DueRow]
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the invoice's number, amounts, deadline and credit note details."""
+        invoice = self.invoices[addressee.party_id]
+        day, paid = invoice.cancelled_issue_on, self.dues[addressee.party_id].paid
+        return {
+            "invoice": invoice.number,
+            "invoice_total": self._format_money(invoice.total),
+            "received": self._format_money(paid) if paid else "",
+            "owed": self._format_money(invoice.total - paid) if invoice.total > paid else "",
+            "pay_by": format_date(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
+            "in_euros": self.stationery.association.currency == "EUR",
+            "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=format_date(day)) if day else "",
+            "credit_reason": invoice.reason.rstrip(". "),
+        }
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build the invoice letter, dated as issued and sent to the current address.
+
+        The parties and amounts are appended if the template omits them.
+        """
+        invoice, letter = self.invoices[addressee.party_id], super().build_letter(addressee, by_email=by_email)
+        required_parts = (self._build_parties_block(invoice), self._build_amounts_table(invoice))
+        city = self.stationery.association.city
+        parts = letter.parts
+        if invoice.cancelled_by:  # a cancelled invoice must not ask for payment
+            notice = _("Cancelled by the credit note {number}", number=invoice.cancelled_by)
+            parts = (LetterParagraphs(paragraphs=(f"<b>{notice}</b>",), is_boxed=True),)
+        return replace(
+            letter,
+            parts=(*parts, *(part for part in required_parts if part not in parts)),
+            place_and_date=_("{city}, {date}", city=city, date=format_date(invoice.issued_on)),
+            signatories=(),
+        )
+
+    @property
+    def signers(self) -> tuple[()]:
+        return ()
+
+    def build_factur_x(self, addressee: Addressee) -> bytes:
+        """Return the Factur-X XML of the invoice; empty if no VAT is charged or it is cancelled.
+
+        The amount received reflects current payments, as on the printed page.
+        """
+        invoice, due = self.invoices[addressee.party_id], self.dues[addressee.party_id]
+        if not (invoice.taxation.is_vat and invoice.traders) or invoice.cancelled_by:
+            return b""
+        (seller, buyer), day = (FacturXParty(**values) for values in invoice.traders), invoice.cancelled_issue_on
+        bill = FacturXInvoice(
+            number=invoice.number,
+            issued_on=invoice.issued_on,
+            due_on=invoice.due_on,
+            seller=seller,
+            buyer=buyer,
+            period=(due.starts_on, due.ends_on),
+            lines=invoice.lines,
+            rate=invoice.taxation.rate,
+            tax=invoice.tax,
+            order_reference=invoice.order_reference,
+        )
+        if day is not None:
+            return build_facturx_xml(replace(bill, cancels=(invoice.cancels, day)))
+        return build_facturx_xml(
+            replace(bill, paid=due.paid, paid_on=due.last_paid_on, iban=self.stationery.association.iban)
+        )
+
+    def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render the PDFs in advance; those that embed Factur-X data are rendered separately."""
+        factur_x_ids = {
+            addressee.party_id for addressee in addressees if LETTER in keys and self.build_factur_x(addressee)
+        }
+        if others := [addressee for addressee in addressees if addressee.party_id not in factur_x_ids]:
+            super().prerender_attachments(others, keys)
+        for addressee in (addressee for addressee in addressees if addressee.party_id in factur_x_ids):
+            self._write(file := io.BytesIO(), (addressee,))
+            self._prerendered[addressee.party_id] = file.getvalue()
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
+        invoice = self.invoices[addressee.party_id]
+        due = self.dues[addressee.party_id]
+        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > due.paid:
+            return build_payment_instructions(
+                self.stationery.association, invoice.total - due.paid, f"{invoice.number} {due.reference}"
+            )
+        return (
+            self._build_parties_block(invoice)
+            if placeholder == PARTIES
+            else self._build_amounts_table(invoice)
+            if placeholder == INVOICE_LINES
+            else None
+        )
+
+    def _build_parties_block(self, invoice: InvoiceRow) -> PaymentInstructions:
+        title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")
+        order = ((_("Your reference"), invoice.order_reference),) if invoice.order_reference else ()
+        heading = _(title, number=invoice.number, date=format_date(invoice.issued_on))
+        term = () if invoice.cancels else ((_("Due date"), format_date(invoice.due_on)),)
+        return PaymentInstructions(title=heading, lines=(*invoice.parties, *order, *term))
+
+    def _build_amounts_table(self, invoice: InvoiceRow) -> LetterTable:
+        sign, is_taxed = -1 if invoice.cancels else 1, bool(invoice.taxation.rate)
+        rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]
+        if is_taxed:
+            rows.append((_("Total without tax"), "", self._format_money(sign * invoice.net)))
+        rows.append((_(invoice.taxation.label), "", self._format_money(sign * invoice.tax) if is_taxed else ""))
+        return LetterTable(
+            titles=(_("Service"), _("Quantity"), _("Amount")),
+            rows=tuple(rows),
+            total=(_("Total with tax") if is_taxed else _("Total"), "", self._format_money(sign * invoice.total)),
+            figures=frozenset({1, 2}),
+        )
+
+    def _format_money(self, amount: Decimal) -> str:
+        return format_money(amount, self.stationery.association.currency)

@@ -1,0 +1,54 @@
+"""Register what the dues feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.dues import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.dues import models
+
+    return [models]
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.dues.commit_hooks import check_no_duplicate_due
+
+    check_no_duplicate_due(unit)
+
+
+@NOTICES.implement(FEATURE, order=50)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.dues.commit_hooks import build_dues_notices
+
+    yield from build_dues_notices(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.dues.cli import deposit_slips, dues, letters, payments, scales_and_headcounts
+
+    dues.add_commands(commands)
+    scales_and_headcounts.add_commands(commands)
+    payments.add_commands(commands)
+    deposit_slips.add_commands(commands)
+    letters.add_commands(commands)
+
+
+CLI_COMMANDS.add(
+    FEATURE,
+    CliCommands(
+        ("debts", "dues", "scales", "headcounts", "payments", "slips", "calls", "reminders", "receipts"), _add_commands
+    ),
+    order=20,
+)

@@ -1,0 +1,227 @@
+"""Define the ORM models of dues: scales, campaigns, dues, invoices and payments."""
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import Cents, EnumType, Identifier, Json
+from secretariat.db.model_base import Record
+from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.rules.reductions import ReductionKind
+
+
+class Scale(Record):
+    """Store a scale of dues, in force from a date on.
+
+    ``resolution_id`` is the general meeting resolution that adopts the scale. Dues may not depend on meetings, so it is
+    not a foreign key and the resolution may have been deleted.
+    """
+
+    __tablename__ = "scale"
+
+    name: Mapped[str]
+    effective_on: Mapped[date]
+    prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
+    resolution_id: Mapped[int | None] = mapped_column(default=None)
+
+
+class ScaleLine(Record):
+    """An amount for a category, between two headcounts (both included; no upper bound on the last one)."""
+
+    __tablename__ = "scale_line"
+
+    scale_id: Mapped[int] = mapped_column(ForeignKey("scale.id"), index=True)
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"), index=True)
+    from_headcount: Mapped[int] = mapped_column(default=0)
+    to_headcount: Mapped[int | None] = mapped_column(default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class ScaleReduction(Record):
+    """Store a percentage reduction rule of a scale; a rule that is not applied is only displayed."""
+
+    __tablename__ = "scale_reduction"
+
+    scale_id: Mapped[int] = mapped_column(ForeignKey("scale.id"), index=True)
+    kind: Mapped[ReductionKind] = mapped_column(EnumType(ReductionKind))
+    parameter: Mapped[int]
+    percent: Mapped[int]
+    is_applied: Mapped[bool] = mapped_column(default=True)
+
+
+class Campaign(Record):
+    """The dues of one membership year, called together."""
+
+    __tablename__ = "campaign"
+    __extra__ = (UniqueConstraint("year"),)
+
+    year: Mapped[int]
+    label: Mapped[str] = mapped_column(default="")
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
+    called_on: Mapped[date]
+    due_on: Mapped[date]
+    scale_id: Mapped[int] = mapped_column(ForeignKey("scale.id"), index=True)
+    prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
+    closed_on: Mapped[date | None] = mapped_column(default=None)
+    sent_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class Due(Record):
+    """Store the amount that one member owes for one campaign, with its calculation basis.
+
+    ``amount`` is the amount called; later changes are ``DueLine`` rows, the first of which may be the scale's reduction
+    of ``reduction_percent``. ``debited_on`` is the date of a planned direct debit. ``booked_to`` is the party recorded
+    in locked accounts, if a merge has since moved the due to another.
+    """
+
+    __tablename__ = "due"
+    __extra__ = (UniqueConstraint("reference"),)
+
+    campaign_id: Mapped[int] = mapped_column(ForeignKey("campaign.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True)
+    reference: Mapped[str]
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"), index=True)
+    headcount: Mapped[int | None] = mapped_column(default=None)
+    bracket: Mapped[str] = mapped_column(default="")
+    full_amount: Mapped[Decimal] = mapped_column(Cents)
+    reduction_percent: Mapped[int | None] = mapped_column(default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    reason: Mapped[str] = mapped_column(default="")
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
+    called_on: Mapped[date]
+    due_on: Mapped[date]
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+    is_disputed: Mapped[bool] = mapped_column(default=False)
+    promised_on: Mapped[date | None] = mapped_column(default=None)
+    debited_on: Mapped[date | None] = mapped_column(default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+
+
+class DueLine(Record):
+    """Store a dated increase or decrease of a due; ``former_headcount`` is set for a headcount correction."""
+
+    __tablename__ = "due_line"
+
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    kind: Mapped[DueLineKind] = mapped_column(EnumType(DueLineKind))
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    reason: Mapped[str] = mapped_column(default="")
+    noted_on: Mapped[date]
+    former_headcount: Mapped[int | None] = mapped_column(default=None)
+
+
+class Instalment(Record):
+    """Store one instalment of a due's balance, in force from ``agreed_on`` until ``ended_on``."""
+
+    __tablename__ = "instalment"
+
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    due_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    agreed_on: Mapped[date]
+    ended_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class Invoice(Record):
+    """Store the invoice of a due, or a credit note that cancels one; never changed or deleted.
+
+    ``particulars`` is a snapshot of the names, addresses, numbers and lines at the date of issue.
+    """
+
+    __tablename__ = "invoice"
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
+
+    number: Mapped[str]
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
+    issued_on: Mapped[date]
+    due_on: Mapped[date]
+    taxation: Mapped[Taxation] = mapped_column(EnumType(Taxation))
+    net: Mapped[Decimal] = mapped_column(Cents)
+    tax: Mapped[Decimal] = mapped_column(Cents)
+    order_reference: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+    particulars: Mapped[dict[str, Any]] = mapped_column(Json)
+
+
+class DepositSlip(Record):
+    """Store a deposit of several cheques to a bank account; never deleted, only cancelled.
+
+    Its lines are the payments that refer to it, in id order, including bounced cheques. A cancelled slip keeps its
+    number, count and total, has no lines, and counts on no date.
+    """
+
+    __tablename__ = "slip"
+    __extra__ = (UniqueConstraint("number"),)
+
+    number: Mapped[str]
+    deposited_on: Mapped[date]
+    account: Mapped[str] = mapped_column(default="")
+    cheque_count: Mapped[int]
+    total: Mapped[Decimal] = mapped_column(Cents)
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class Payment(Record):
+    """Store money received from a member or from an unknown ``payer``; never deleted, only cancelled.
+
+    ``cancelled_on`` is the date on which the cancellation was entered; the allocations give the period during which the
+    money counted. ``operation`` is an idempotency key. A cheque with ``deposit_from`` awaits a deposit slip from that
+    date on; a cheque without it was deposited by other means. ``booked_to`` has the same meaning as in ``Due``.
+    """
+
+    __tablename__ = "payment"
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
+
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True)
+    payer: Mapped[str] = mapped_column(default="")
+    number: Mapped[str]
+    operation: Mapped[str | None] = mapped_column(default=None)
+    deposit_from: Mapped[date | None] = mapped_column(default=None)
+    slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), index=True, default=None)
+    paid_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+    cheque_number: Mapped[str] = mapped_column(default="")
+    bank: Mapped[str] = mapped_column(default="")
+    reference: Mapped[str] = mapped_column(default="")
+    note: Mapped[str] = mapped_column(default="")
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+    cancel_reason: Mapped[str] = mapped_column(default="")
+    ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+
+
+class Refund(Record):
+    """Store a refund of a payment's credit; the payment itself is unchanged."""
+
+    __tablename__ = "refund"
+
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
+    refunded_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+
+
+class Allocation(Record):
+    """Store the part of a payment allocated to one due, or kept as credit, over a date range.
+
+    On every date on which a payment counts, its allocations and refunds add up to its amount. The allocations of a held
+    cheque have no ``begins_on`` yet.
+    """
+
+    __tablename__ = "allocation"
+
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
+    due_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    begins_on: Mapped[date | None]
+    ends_on: Mapped[date | None] = mapped_column(default=None)

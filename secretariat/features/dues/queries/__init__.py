@@ -1,0 +1,25 @@
+"""Query the dues tables and return frozen rows."""
+
+from secretariat.features.dues.queries.campaign_billing_plan import plan_calls
+from secretariat.features.dues.queries.campaigns import (
+    build_campaign_row,
+    load_campaign_detail,
+    load_campaign_rows,
+    refresh_campaign_detail,
+)
+from secretariat.features.dues.queries.due_balances import (
+    load_due_rows,
+    load_member_dues,
+    load_unpaid_dues,
+    load_year_dues,
+)
+from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.queries.invoices import load_invoice_book, load_invoice_rows
+from secretariat.features.dues.queries.payments_and_credits import (
+    check_not_refunded,
+    load_open_charges,
+    load_payer_rows,
+    load_payment_draft,
+    load_payment_rows,
+)
+from secretariat.features.dues.queries.scales import has_amounts, load_scale_detail, load_scale_rows

@@ -1,0 +1,213 @@
+"""Compute the dues that a campaign would bill, and the members that it cannot bill."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, case, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
+from secretariat.features.dues.queries.dues_status import is_uncalled
+from secretariat.features.dues.queries.reduction_criteria import load_reduction_criteria
+from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
+from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
+from secretariat.features.dues.rules import ZERO, Prorata, prorate_dues
+from secretariat.features.dues.rules.reductions import apply_discount, find_best_reduction
+from secretariat.features.dues.rules.scale_brackets import (
+    MissingHeadcountError,
+    ScaleLineRow,
+    find_scale_line,
+    group_lines_by_category,
+)
+from secretariat.features.members.models import Category, Headcount, Membership, Party
+from secretariat.features.members.rules import State
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallTerms:
+    """Hold the dates, scale and prorata from which a call for dues is computed."""
+
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int
+    prorata: Prorata
+    campaign_id: int | None = None  # members already called by this campaign are skipped
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlannedDue:
+    """Hold a due that a call would create; the rule named ``reduction`` deducts ``taken_off`` from ``amount``."""
+
+    party_id: int
+    membership_id: int
+    category_id: int
+    category: str
+    headcount: int | None
+    bracket: str
+    full_amount: Decimal
+    amount: Decimal
+    starts_on: date
+    ends_on: date
+    due_on: date
+    reduction: str = ""
+    reduction_percent: int | None = None
+    taken_off: Decimal = ZERO
+
+    @property
+    def owed(self) -> Decimal:
+        return self.amount - self.taken_off
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallPlan:
+    """Hold the dues to create, sorted by member name, and the members left out with the reason.
+
+    For members without a headcount who are added to an existing campaign, ``by_price`` gives the possible dues by
+    (party id, bracket price).
+    """
+
+    dues: tuple[PlannedDue, ...]
+    left_out: tuple[UncallableMember, ...]
+    exempt_count: int
+    currency: str
+    by_price: Mapping[tuple[int, Decimal], PlannedDue] = field(default_factory=dict)
+
+    def build_preview(self) -> CampaignPreview:
+        """Summarise the planned dues as counts and totals, overall and by category."""
+        by_name: dict[str, tuple[Decimal, int]] = {}
+        for due in self.dues:
+            amount, count = by_name.get(due.category, (ZERO, 0))
+            by_name[due.category] = (amount + due.owed, count + 1)
+        taken_off = [due.taken_off for due in self.dues if due.taken_off]
+        return copy_fields(
+            CampaignPreview,
+            self,
+            count=len(self.dues),
+            total=sum((due.owed for due in self.dues), ZERO),
+            reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
+            reduced_count=sum(due.amount < due.full_amount for due in self.dues),
+            by_category={name: DuesTotal(amount=amount, count=count) for name, (amount, count) in by_name.items()},
+        )
+
+
+def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
+    """Compute the dues to call from the active members, without writing anything.
+
+    Runs six SQL statements, more with reductions.
+    """
+    lines = group_lines_by_category(load_scale_lines(session, terms.scale_id).get(terms.scale_id, ()))
+    currency = load_currency(session)
+    is_rolling = session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
+    rules = [rule for rule in load_scale_reductions(session).get(terms.scale_id, ()) if rule.is_applied]
+    criteria = load_reduction_criteria(session) if rules else {}
+
+    def plan_due(member: tuple[Any, ...], line: ScaleLineRow) -> PlannedDue:
+        membership_id, party_id, _number, joined_on, category_id, _name, category, _is_honorary, headcount = member
+        starts_on, ends_on, prorata = terms.starts_on, terms.ends_on, terms.prorata
+        if is_rolling and joined_on is not None:
+            period = compute_membership_period(MembershipYearKind.ROLLING, 1, terms.ends_on, joined_on)
+            starts_on, ends_on, prorata = period.starts_on, period.ends_on, Prorata.NONE
+        amount = owed = prorate_dues(line.amount, prorata, joined_on, starts_on, ends_on, currency)
+        if rule := rules and find_best_reduction(rules, criteria[party_id], starts_on, line.amount):
+            owed = prorate_dues(
+                apply_discount(line.amount, rule.percent), prorata, joined_on, starts_on, ends_on, currency
+            )
+        return PlannedDue(
+            party_id=party_id,
+            membership_id=membership_id,
+            category_id=category_id,
+            category=category,
+            headcount=headcount,
+            bracket=line.bracket,
+            full_amount=line.amount,
+            amount=amount,
+            starts_on=starts_on,
+            ends_on=ends_on,
+            due_on=max(terms.due_on, starts_on),
+            reduction=rule.name if rule else "",
+            reduction_percent=rule.percent if rule else None,
+            taken_off=amount - owed,
+        )
+
+    dues: list[PlannedDue] = []
+    left_out: list[UncallableMember] = []
+    by_price: dict[tuple[int, Decimal], PlannedDue] = {}
+    exempt_count = 0
+    for member in _load_members_to_call(session, terms):
+        membership_id, party_id, number, _joined_on, category_id, name, category, is_honorary, headcount = member
+        try:
+            line = None if is_honorary else find_scale_line(lines.get(category_id, ()), headcount, category)
+        except UserError as problem:
+            left_out.append(
+                UncallableMember(
+                    party_id=party_id, membership_id=membership_id, number=number, name=name, problem=problem
+                )
+            )
+            if isinstance(problem, MissingHeadcountError) and terms.campaign_id is not None:
+                candidates = [plan_due(member, line) for line in reversed(lines[category_id]) if line.amount]
+                by_price |= {(party_id, due.owed): due for due in candidates}
+                # a form charges the full price, without prorata
+                by_price |= {(party_id, due.full_amount): due for due in candidates}
+            continue
+        if line is None or line.amount == 0:
+            exempt_count += 1
+        else:
+            dues.append(plan_due(member, line))
+    return CallPlan(
+        dues=tuple(dues), left_out=tuple(left_out), exempt_count=exempt_count, currency=currency.code, by_price=by_price
+    )
+
+
+def select_headcount_on(day: date) -> ColumnElement[int]:
+    """Build the SQL expression for a member's headcount on a date, or else the first later one."""
+    counted = Headcount.counted_on
+    return (
+        select(Headcount.count)
+        .where(Headcount.party_id == Membership.party_id)
+        .order_by(
+            case((counted <= day, 0), else_=1),
+            case((counted <= day, counted), else_=None).desc(),
+            counted,
+        )
+        .limit(1)
+        .correlate(Membership)
+        .scalar_subquery()
+    )
+
+
+def _load_members_to_call(session: Session, terms: CallTerms) -> list[tuple[Any, ...]]:
+    query = (
+        select(
+            Membership.id,
+            Membership.party_id,
+            Membership.number,
+            Membership.joined_on,
+            Membership.category_id,
+            Party.name,
+            Category.name,
+            Category.is_honorary,
+            select_headcount_on(terms.called_on),
+        )
+        .join(Party, Party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .where(
+            Membership.state == State.ACTIVE,
+            Party.is_archived.is_(False),
+            (Membership.joined_on.is_(None)) | (Membership.joined_on <= min(terms.called_on, terms.ends_on)),
+            (Membership.left_on.is_(None)) | (Membership.left_on > terms.starts_on),
+        )
+        .order_by(Party.sort_key, Membership.id)
+    )
+    if terms.campaign_id is not None:
+        query = query.where(is_uncalled(terms.campaign_id))
+    return [tuple(row) for row in session.execute(query)]

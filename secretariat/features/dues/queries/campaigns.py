@@ -1,0 +1,116 @@
+"""Load dues campaigns with their dues and totals as of a date."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.dues.models import Campaign, Due, Scale
+from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
+from secretariat.features.dues.queries.dues_status import is_uncalled, load_exempt_category_ids
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal, OverdueYear
+from secretariat.features.dues.rules import ZERO, DuesStatus
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules import State
+
+
+def build_campaign_row(campaign: Campaign) -> CampaignRow:
+    return copy_fields(CampaignRow, campaign, label=campaign.label or str(campaign.year))
+
+
+def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:
+    """Load all dues campaigns, latest first."""
+    return tuple(build_campaign_row(row) for row in session.scalars(select(Campaign).order_by(Campaign.year.desc())))
+
+
+def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
+    """Sum the called, collected, upcoming and overdue amounts of dues, ignoring cancelled ones."""
+    called = collected = to_come = late = ZERO
+    called_count = settled_count = to_come_count = late_count = partly_count = 0
+    overdue = DuesStatus.LATE  # looked up once
+    for row in rows:
+        if row.is_cancelled:
+            continue
+        called += row.called
+        collected += row.paid
+        called_count += 1
+        partly_count += row.paid > ZERO and row.balance > ZERO
+        if row.standing is overdue:
+            late += row.overdue
+            to_come += row.balance - row.overdue
+            late_count += 1
+        elif row.balance > ZERO:
+            to_come += row.balance
+            to_come_count += 1
+        else:
+            settled_count += 1
+    return CampaignFigures(
+        called=DuesTotal(amount=called, count=called_count),
+        collected=DuesTotal(amount=collected, count=settled_count),
+        to_come=DuesTotal(amount=to_come, count=to_come_count),
+        late=DuesTotal(amount=late, count=late_count),
+        partly_count=partly_count,
+    )
+
+
+def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
+    """Load the data of the campaign screen as of a date; the latest campaign if ``year`` is None."""
+    campaigns = load_campaign_rows(session)
+    campaign = next((row for row in campaigns if year is None or row.year == year), None)
+    rows = load_year_dues(session, campaign.year, on) if campaign else ()
+    overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on < on) if row.overdue)
+    return CampaignDetail(
+        campaign=campaign,
+        campaigns=campaigns,
+        figures=compute_campaign_figures(rows),
+        rows=rows,
+        uncalled_count=count_uncalled_members(session, campaign, on) if campaign and campaign.is_open else 0,
+        has_scale=session.scalar(select(Scale.id).limit(1)) is not None,
+        has_members=session.scalar(select(Membership.id).where(Membership.state == State.ACTIVE).limit(1)) is not None,
+        currency=load_currency(session).code,
+        on=on,
+        late=_sum_overdue_by_year(overdue),
+        overdue=overdue,
+    )
+
+
+def refresh_campaign_detail(session: Session, detail: CampaignDetail, due_ids: Collection[int]) -> CampaignDetail:
+    """Return the campaign detail updated after payments, reloading only the given dues."""
+    reloaded = {row.id: row for row in load_due_rows(session, detail.on, Due.id.in_(due_ids))}
+    rows, figures = list(detail.rows), detail.figures
+    for index in [index for index, row in enumerate(rows) if row.id in reloaded]:
+        old_row, rows[index] = rows[index], reloaded[rows[index].id]
+        figures = figures.apply_change(compute_campaign_figures([old_row]), compute_campaign_figures([rows[index]]))
+    late = {row.id: row for row in detail.overdue} | reloaded
+    overdue = tuple(row for row in late.values() if row.overdue)
+    return replace(detail, rows=tuple(rows), figures=figures, overdue=overdue, late=_sum_overdue_by_year(overdue))
+
+
+def _sum_overdue_by_year(overdue: Collection[DueRow]) -> tuple[OverdueYear, ...]:
+    return tuple(
+        OverdueYear(year=year, figure=compute_campaign_figures(row for row in overdue if row.year == year).late)
+        for year in sorted({row.year for row in overdue}, reverse=True)
+    )
+
+
+def count_uncalled_members(session: Session, campaign: CampaignRow, on: date) -> int:
+    """Count the active, non-exempt members that a campaign has not called as of a date."""
+    query = (
+        select(func.count(Membership.id))
+        .join(Party, Party.id == Membership.party_id)
+        .where(
+            Membership.state == State.ACTIVE,
+            Party.is_archived.is_(False),
+            (Membership.joined_on.is_(None)) | (Membership.joined_on <= min(on, campaign.ends_on)),
+            (Membership.left_on.is_(None)) | (Membership.left_on > campaign.starts_on),
+            Membership.category_id.not_in(load_exempt_category_ids(session, on)),
+            is_uncalled(campaign.id),
+        )
+    )
+    return int(session.scalar(query) or 0)

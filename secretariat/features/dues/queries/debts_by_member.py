@@ -1,0 +1,107 @@
+"""Load the debts by member for the « À encaisser » screen, using the same rules as reminder letters."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import search_key
+from secretariat.features.dues.models import Allocation, Due, Payment
+from secretariat.features.dues.queries.balance_sql import is_due_active
+from secretariat.features.dues.queries.campaigns import load_campaign_rows
+from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
+from secretariat.features.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader, load_debtors
+from secretariat.features.dues.queries.payments_and_credits import load_credits, load_payment_rows
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import PaymentRow
+from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
+from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.reminder_schedule import (
+    ReminderHold,
+    ReminderHoldReason,
+    ReminderLevel,
+    list_reminder_dates,
+)
+from secretariat.features.mail.queries import load_bounced_addresses
+from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+
+_PHONE_INDEX = TEMPLATE_FACTS.index("phone")
+
+
+def load_debts_detail(session: Session, on: date, at_bank: PendingBankPaymentsLoader | None = None) -> DebtsDetail:
+    """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
+    all_debtors, bounced_emails = (
+        load_debtors(session, on, load_unpaid_dues(session, on), at_bank),
+        load_bounced_addresses(session),
+    )
+    credit_by_party = {
+        party_id: sum((credit.amount for credit in allocations), ZERO)
+        for party_id, allocations in load_credits(session).items()
+    }
+    rows = sorted(
+        (_build_debt_row(debtor, on, bounced_emails, credit_by_party) for debtor in all_debtors),
+        key=lambda row: row.since,
+    )
+    latest = next(iter(load_campaign_rows(session)), None)
+    settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on)) if latest else None
+    return DebtsDetail(
+        rows=tuple(rows),
+        label=latest.label if latest else "",
+        currency=load_currency(session).code,
+        on=on,
+        settled_count=0 if rows or settled is None else session.scalar(settled) or 0,
+    )
+
+
+def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
+    """Return the number of debtors and the label of the latest campaign (empty if there is none)."""
+    return count_debtors(session, on), next((campaign.label for campaign in load_campaign_rows(session)), "")
+
+
+def load_member_payments(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
+    """Load the payments made by a member or by others for its dues, latest first."""
+    allocated_ids = select(Allocation.payment_id).join(Due).where(Due.party_id == party_id)
+    payment_ids = session.scalars(
+        select(Payment.id).where((Payment.party_id == party_id) | Payment.id.in_(allocated_ids))
+    )
+    return load_payment_rows(session, ids=payment_ids.all())
+
+
+def _build_debt_row(
+    debtor: Debtor, on: date, bounced_emails: Container[str], credit_by_party: Mapping[int, Decimal]
+) -> DebtRow:
+    reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
+    since = (late if late.dues else debtor).since
+    reminded = list_reminder_dates(debtor.reminder_history, since)
+    level = debtor.cycle.get_next_level(len(reminded))
+    hold = late.find_hold(on, is_notice=level is ReminderLevel.NOTICE) if late.dues else None
+    has_email = level is not ReminderLevel.NOTICE and reader.email and reader.email.casefold() not in bounced_emails
+    next_on = late.compute_next_letter_date(is_notice=level is ReminderLevel.NOTICE) if hold else None
+    if late.dues and hold is None and not (has_email or reader.address_lines):
+        hold = ReminderHold(ReminderHoldReason.NO_ADDRESS)
+    return DebtRow(
+        id=reader.party_id,
+        number=reader.number,
+        name=reader.name,
+        sort_key=reader.sort_key,
+        search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
+        person=reader.representative,
+        email=reader.email,
+        dues=debtor.dues,
+        owed=debtor.owed,
+        late=sum((due.overdue for due in late.dues), ZERO),
+        since=since,
+        level=level,
+        held=hold,
+        reminded=reminded,
+        next_on=next_on,
+        phone=reader.facts[_PHONE_INDEX],
+        bounced_on=debtor.bounce.on if debtor.bounce else None,
+        credit=credit_by_party.get(reader.party_id, ZERO),
+    )

@@ -1,0 +1,253 @@
+"""Load dues with their balances as of a date; the single source for screens, letters, lists and commands."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from functools import cache
+from typing import Any
+
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import name_key_from_normalized, normalize
+from secretariat.db.statement_cache import alias, cache_statement
+from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment
+from secretariat.features.dues.queries.balance_sql import (
+    DuesBalanceSql,
+    is_allocation_active,
+    is_allocation_held,
+    is_due_active,
+    load_instalment_plans,
+)
+from secretariat.features.dues.queries.invoices import is_credited
+from secretariat.features.dues.rows import DueChange, DueRow
+from secretariat.features.dues.rules import ZERO, DuesStatus, compute_single_due_status
+from secretariat.features.dues.rules.instalments import compute_overdue_amount, find_next_due_date
+from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER
+from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.rules import ENDED
+
+
+def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[DueRow, ...]:
+    """Load the dues of all years that are unpaid as of a date, oldest first.
+
+    Later events never change the result.
+    """
+    return load_due_rows(session, on, *conditions, is_owed=True)
+
+
+def count_debtors(session: Session, on: date) -> int:
+    """Count the parties with unpaid dues as of a date."""
+    ledger = DuesBalanceSql(on)
+    return (
+        session.scalar(
+            ledger.select_dues(func.count(Due.party_id.distinct())).where(*_build_unpaid_conditions(ledger, on))
+        )
+        or 0
+    )
+
+
+def _build_unpaid_conditions(ledger: DuesBalanceSql, on: date) -> tuple[ColumnElement[bool], ...]:
+    return is_due_active(on), Due.called_on <= on, ledger.amount > ledger.paid
+
+
+def load_dues_paid_by(session: Session, payment_ids: Collection[int], on: date) -> tuple[DueRow, ...]:
+    """Load the dues to which the payments are allocated, oldest first."""
+    paid = select(Allocation.due_id).where(Allocation.payment_id.in_(payment_ids), is_allocation_active())
+    return load_due_rows(session, on, Due.id.in_(paid))
+
+
+def load_year_dues(session: Session, year: int, on: date) -> tuple[DueRow, ...]:
+    """Load the dues of one year as of a date, sorted by member name."""
+    called = Due.campaign_id == select(Campaign.id).where(Campaign.year == year).scalar_subquery()
+    return load_due_rows(session, on, called, order_by=(Party.sort_key, Due.id))
+
+
+def load_member_dues(session: Session, party_id: int, on: date) -> tuple[DueRow, ...]:
+    """Load the dues of one member as of a date, latest first."""
+    return load_due_rows(session, on, Due.party_id == party_id, order_by=(Due.due_on.desc(), Due.id.desc()))
+
+
+def load_due_rows(
+    session: Session,
+    on: date,
+    *conditions: ColumnElement[bool],
+    order_by: Sequence[Any] = (Due.due_on, Due.id),
+    is_owed: bool = False,
+) -> tuple[DueRow, ...]:
+    """Load the dues matching SQL conditions, with their balances as of a date.
+
+    With ``is_owed``, only dues unpaid on that date are returned.
+    """
+    ledger = DuesBalanceSql(on, *conditions)
+    reminded, held_until, has_membership, invoiced = _build_due_subqueries()
+    query = (
+        ledger.select_dues(
+            Due.id,
+            Due.version,
+            Due.party_id,
+            Membership.number,
+            Party.name,
+            Party.sort_key,
+            Party.folded_name,
+            Due.reference,
+            Campaign.year,
+            Campaign.label,
+            Category.name,
+            Due.bracket,
+            Due.headcount,
+            Due.full_amount,
+            Due.reduction_percent,
+            ledger.amount,
+            Due.starts_on,
+            Due.ends_on,
+            Due.called_on,
+            Due.due_on,
+            Due.promised_on,
+            Due.debited_on,
+            Due.is_disputed,
+            Due.cancelled_on,
+            Due.reason,
+            Campaign.sent_on,
+            ledger.paid,
+            ledger.last_paid_on,
+            reminded,
+            held_until,
+            has_membership,
+            invoiced,
+            exists().where(Instalment.due_id == Due.id),
+            ledger.is_changed,
+        )
+        .join(Membership, Membership.id == Due.membership_id)
+        .join(Party, Party.id == Due.party_id)
+        .join(Category, Category.id == Due.category_id)
+        .order_by(*order_by)
+    )
+    if is_owed:
+        query = query.where(*_build_unpaid_conditions(ledger, on))
+    records = session.execute(query).all()
+    changes = _load_adjustments(session, on, conditions) if any(row[-1] for row in records) else {}
+    instalments = load_instalment_plans(session, on, *conditions) if any(row[-2] for row in records) else {}
+    cached_normalize = cache(normalize)
+    rows: list[DueRow] = []
+    for (
+        id_,
+        version,
+        party_id,
+        number,
+        name,
+        sort_key,
+        folded_name,
+        reference,
+        year,
+        label,
+        category,
+        bracket,
+        headcount,
+        full_amount,
+        reduction_percent,
+        amount,
+        starts_on,
+        ends_on,
+        called_on,
+        due_on,
+        promised_on,
+        debited_on,
+        is_disputed,
+        cancelled_on,
+        reason,
+        sent_on,
+        received,
+        last_paid_on,
+        reminded_on,
+        kept_until,
+        is_member,
+        invoice,
+        _has_instalments,
+        _is_changed,
+    ) in records:
+        is_cancelled = cancelled_on is not None and cancelled_on <= on
+        lines, parts = changes.get(id_, ()), instalments.get(id_, ())
+        balance = ZERO if is_cancelled else amount - received
+        term = find_next_due_date(parts, balance, due_on)
+        rows.append(
+            DueRow(
+                id=id_,
+                version=version,
+                party_id=party_id,
+                number=number,
+                name=name,
+                sort_key=sort_key,
+                reference=reference,
+                year=year,
+                label=label or str(year),
+                category=category,
+                bracket=bracket,
+                headcount=headcount,
+                full_amount=full_amount,
+                reduction_percent=reduction_percent,
+                called=amount,
+                paid=received,
+                balance=balance,
+                overdue=compute_overdue_amount(parts, balance, due_on, on),
+                starts_on=starts_on,
+                ends_on=ends_on,
+                called_on=called_on,
+                due_on=term,
+                instalments=parts,
+                standing=DuesStatus.EXEMPT if is_cancelled else compute_single_due_status(amount, received, term, on),
+                last_paid_on=last_paid_on,
+                last_sent_on=sent_on if sent_on is not None and called_on <= sent_on else None,
+                reminded_on=reminded_on if reminded_on is not None and reminded_on > due_on else None,
+                promised_on=promised_on,
+                debited_on=debited_on,
+                is_disputed=is_disputed,
+                kept_until=kept_until,
+                has_left=not is_member,
+                is_cancelled=is_cancelled,
+                invoice=invoice or "",
+                lines=lines,
+                reason=lines[-1].reason if lines and not is_cancelled else reason,
+                search_key=name_key_from_normalized(
+                    f"{folded_name}\n{number}\n{reference.lower()}\n{cached_normalize(category)}\n{normalize(format_bracket(bracket))}"
+                    + (f"\n{invoice.lower()}" if invoice else "")
+                ),
+            )
+        )
+    return tuple(rows)
+
+
+def _load_adjustments(
+    session: Session, on: date, conditions: Sequence[ColumnElement[bool]]
+) -> dict[int, tuple[DueChange, ...]]:
+    """Load the adjustments made to the dues up to a date, by due id, oldest first."""
+    query = select(DueLine).where(DueLine.noted_on <= on, DueLine.due_id.in_(select(Due.id).where(*conditions)))
+    adjustments: dict[int, tuple[DueChange, ...]] = {}
+    for line in session.scalars(query.order_by(DueLine.id)):
+        adjustments[line.due_id] = (*adjustments.get(line.due_id, ()), copy_fields(DueChange, line))
+    return adjustments
+
+
+@cache_statement
+def _build_due_subqueries() -> tuple[ColumnElement[Any], ...]:
+    """Build the subqueries for a due: last reminder date, held cheque date, is member, invoice number."""
+    reminded = (
+        select(func.max(Message.sent_on))
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        .where(Message.party_id == Due.party_id, Mailing.kind.in_((REMINDER, NOTICE)))
+        .scalar_subquery()
+    )
+    held_until = (
+        select(func.max(Payment.deposit_from))
+        .join(Allocation, Allocation.payment_id == Payment.id)
+        .where(Allocation.due_id == Due.id, is_allocation_held())
+        .scalar_subquery()
+    )
+    other = alias(Membership, "other")
+    has_membership = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
+    is_current_invoice = (Invoice.due_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
+    return reminded, held_until, has_membership, select(Invoice.number).where(*is_current_invoice).scalar_subquery()

@@ -1,0 +1,154 @@
+"""Load the dues status (paid, late, exempt…) of members as of a date."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.statement_cache import Query, cache_statement
+from secretariat.features.dues.models import Campaign, Due, Instalment, Scale, ScaleLine
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
+from secretariat.features.dues.rules import Charge, DuesStatusResult, compute_dues_status
+from secretariat.features.dues.rules.instalments import find_next_due_date
+from secretariat.features.members.models import Category, Membership
+from secretariat.features.members.rules import ENDED
+
+_CHARGE_FIELDS = [field.name for field in fields(Charge)]
+
+
+def load_dues_statuses(
+    session: Session, on: date, party_ids: Collection[int] | None = None
+) -> dict[int, DuesStatusResult]:
+    """Load the dues status on a date, by party id, of the given parties or of all with a membership.
+
+    Runs four SQL statements whatever the number of members; identical situations share one result object.
+    """
+    parties = _load_party_exemptions(session, party_ids, load_exempt_category_ids(session, on))
+    dues = _load_relevant_dues(session, on, party_ids)
+    settled = _load_last_called_years(session, on, party_ids) if len(dues) < len(parties) else {}
+    cache: dict[Any, DuesStatusResult] = {}
+    results: dict[int, DuesStatusResult] = {}
+    for party_id, is_exempt in parties:
+        party_dues = dues.get(party_id, ())
+        key = (is_exempt, None if party_dues else settled.get(party_id), *party_dues)
+        result = cache.get(key)
+        if result is None:
+            charges = [
+                Charge(**dict(zip(_CHARGE_FIELDS, (index, *values), strict=True)))
+                for index, values in enumerate(party_dues)
+            ]
+            result = compute_dues_status(charges, on, is_exempt=is_exempt, settled_year=settled.get(party_id))
+            cache[key] = result
+        results[party_id] = result
+    return results
+
+
+def load_exempt_category_ids(session: Session, on: date) -> frozenset[int]:
+    """Load the ids of the categories that owe no dues on a date: honorary, or free in the scale in force."""
+    return frozenset(session.scalars(_select_exempt_categories(on)))
+
+
+def is_uncalled(campaign_id: int) -> ColumnElement[bool]:
+    """Build the SQL condition that a campaign has not yet called a membership's dues.
+
+    A member who left and rejoined in the same year is called only once.
+    """
+    called = select(Due.party_id).where(Due.campaign_id == campaign_id, is_due_active())
+    handled = select(Due.membership_id).where(Due.campaign_id == campaign_id)
+    return Membership.party_id.not_in(called) & Membership.id.not_in(handled)
+
+
+def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, tuple[Any, ...]]:
+    """Load by party id the value tuples of the called dues that are unpaid on the date or cover it."""
+    query = (
+        _select_all_relevant_dues(on) if party_ids is None else _select_relevant_dues(on, Due.party_id.in_(party_ids))
+    )
+    rows = session.execute(query).all()
+    instalments = load_instalment_plans(session, on) if rows and rows[0][-1] else {}
+    dues: dict[int, tuple[Any, ...]] = {}
+    for party_id, due_id, *values, _has_plans in rows:
+        if due_id in instalments:
+            _year, amount, _called_on, due_on, _starts_on, _ends_on, paid = values
+            values[3] = find_next_due_date(instalments[due_id], amount - paid, due_on)
+        dues[party_id] = (*dues.get(party_id, ()), tuple(values))
+    return dues
+
+
+def _load_last_called_years(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, int]:
+    """Load the latest campaign year called up to a date, by party id."""
+    query = (
+        select(Due.party_id, func.max(Campaign.year))
+        .join(Campaign, Campaign.id == Due.campaign_id)
+        .where(is_due_active(on), Due.called_on <= on)
+        .group_by(Due.party_id)
+    )
+    if party_ids is not None:
+        query = query.where(Due.party_id.in_(party_ids))
+    return dict(session.execute(query).all())
+
+
+def _load_party_exemptions(
+    session: Session, party_ids: Collection[int] | None, exempt: frozenset[int]
+) -> list[tuple[int, bool]]:
+    """Load (party id, whether the current membership is exempt) pairs."""
+    exempt_flag = case(
+        (Membership.state.in_(ENDED), 0),
+        (Membership.category_id.in_(exempt), 1),
+        else_=0,
+    )
+    query = select(Membership.party_id, func.max(exempt_flag)).group_by(Membership.party_id)
+    if party_ids is not None:
+        query = query.where(Membership.party_id.in_(party_ids))
+        exemptions = {party_id: bool(free) for party_id, free in session.execute(query)}
+        return [(party_id, exemptions.get(party_id, False)) for party_id in party_ids]
+    return [(party_id, bool(free)) for party_id, free in session.execute(query)]
+
+
+@cache_statement
+def _select_exempt_categories(on: date) -> Query:
+    in_force = (
+        select(Scale.id)
+        .where(Scale.effective_on <= on)
+        .order_by(Scale.effective_on.desc(), Scale.id.desc())
+        .limit(1)
+        .scalar_subquery()
+    )
+    free = (
+        select(ScaleLine.category_id)
+        .where(ScaleLine.scale_id == in_force)
+        .group_by(ScaleLine.category_id)
+        .having(func.max(ScaleLine.amount) == 0)
+    )
+    return select(Category.id).where(or_(Category.is_honorary, Category.id.in_(free)))
+
+
+def _select_relevant_dues(on: date, *conditions: ColumnElement[bool]) -> Select[Any]:
+    ledger = DuesBalanceSql(on, *conditions)
+    return (
+        ledger.select_dues(
+            Due.party_id,
+            Due.id,
+            Campaign.year,
+            ledger.amount,
+            Due.called_on,
+            Due.due_on,
+            Due.starts_on,
+            Due.ends_on,
+            ledger.paid,
+            exists(select(Instalment.id)),
+        )
+        .where(
+            is_due_active(on),
+            Due.called_on <= on,
+            or_(ledger.amount > ledger.paid, and_(Due.starts_on <= on, Due.ends_on >= on)),
+        )
+        .order_by(Due.due_on, Due.id)
+    )
+
+
+_select_all_relevant_dues = cache_statement(_select_relevant_dues)

@@ -1,0 +1,70 @@
+"""Load the invoices and credit notes of dues, as they were issued."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_territory
+from secretariat.features.dues.models import Invoice
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows.invoices import InvoiceBook, InvoiceRow
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import PartyKind
+
+
+def is_credited() -> ColumnElement[bool]:
+    """Build the SQL condition that an invoice is cancelled by a credit note."""
+    return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
+
+
+def load_invoice_rows(
+    session: Session, ids: Collection[int] | None = None, *, due_ids: Collection[int] | None = None
+) -> tuple[InvoiceRow, ...]:
+    """Load invoices and credit notes in order of issue, optionally filtered by id or by due."""
+    earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
+    filters = ((Invoice.id, ids), (Invoice.due_id, due_ids))
+    query = (
+        select(Invoice, earlier.number, earlier.issued_on, later.number)
+        .outerjoin(earlier, earlier.id == Invoice.cancels_id)
+        .outerjoin(later, later.cancels_id == Invoice.id)
+        .where(*(column.in_(values) for column, values in filters if values is not None))
+        .order_by(Invoice.id)
+    )
+    return tuple(
+        copy_fields(
+            InvoiceRow,
+            invoice,
+            name=invoice.particulars["name"],
+            parties=tuple(map(tuple, invoice.particulars["parties"])),
+            lines=tuple((text, Decimal(amount)) for text, amount in invoice.particulars["lines"]),
+            cancels=cancels or "",
+            cancelled_issue_on=day,
+            cancelled_by=credited or "",
+            traders=tuple(invoice.particulars.get("traders", ())),
+            received=_parse_received(invoice.particulars.get("received")),
+        )
+        for invoice, cancels, day, credited in session.execute(query)
+    )
+
+
+def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
+    return (Decimal(stored[0]), date.fromisoformat(stored[1]) if stored[1] else None) if stored else None
+
+
+def load_invoice_book(session: Session) -> InvoiceBook:
+    """Load all invoices and credit notes, with the tax territory and the currency."""
+    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
+    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    return InvoiceBook(
+        unaddressed=frozenset(unaddressed),
+        rows=load_invoice_rows(session),
+        territory=load_territory(session),
+        currency=load_currency(session).code,
+    )

@@ -1,0 +1,239 @@
+"""Load the debtors and payers who receive dues letters, and detect queued letters that became stale."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Mapping
+from datetime import date, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.queries import load_association, load_time_zone
+from secretariat.features.dues.models import Allocation, Due, Invoice, Payment, Refund
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.queries.due_balances import load_dues_paid_by
+from secretariat.features.dues.queries.invoices import is_credited
+from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
+from secretariat.features.dues.rows import DueRow, Payer
+from secretariat.features.dues.rows.reminder_debtors import BouncedPayment, Debtor
+from secretariat.features.dues.rules import PaymentReversal
+from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage, has_changed_since_mailing
+from secretariat.features.mail.rules import SENT_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.members.models import Headcount, Membership
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.rules import ENDED
+
+PendingBankPaymentsLoader = Callable[[Session], Mapping[int, date]]
+"""Callback returning, by party id, the date of an unmatched bank line that probably pays the member's dues.
+
+It is injected because dues may not import the bank package.
+"""
+
+
+def load_debtors(
+    session: Session, on: date, dues: Iterable[DueRow], at_bank: PendingBankPaymentsLoader | None = None
+) -> tuple[Debtor, ...]:
+    """Load the members who owe the given dues, with their reminder history, sorted by name.
+
+    Runs nine SQL statements, plus those of ``at_bank``.
+    """
+    bank_dates = at_bank(session) if at_bank is not None else {}
+    owed: dict[int, list[DueRow]] = {}
+    for due in dues:
+        owed.setdefault(due.party_id, []).append(due)
+    letters = _load_reminder_history(session)
+    departures, cycle, bounces = (
+        _load_departure_dates(session),
+        load_reminder_schedule(session),
+        _load_bounced_payments(session, on),
+    )
+    debtors = (
+        Debtor(
+            reader=reader,
+            dues=tuple(owed[party_id]),
+            cycle=cycle,
+            bounces=tuple(bounces.get(party_id, ())),
+            left_on=departures.get(party_id),
+            at_bank_on=bank_dates.get(party_id),
+            reminder_history=tuple(letters.get(party_id, ())),
+        )
+        for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, owed).items()
+    )
+    return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def _load_bounced_payments(session: Session, on: date) -> dict[int, list[BouncedPayment]]:
+    """Load the payments that bounced up to a date, by the debtor's party id."""
+    query = select(Due.party_id, Due.id, Allocation.ends_on, Payment.amount, Payment.method, Payment.cheque_number)
+    unpaid = (Payment.ending == PaymentReversal.BOUNCED, Allocation.ends_on <= on)
+    bounces: defaultdict[int, list[BouncedPayment]] = defaultdict(list)
+    query = query.select_from(Allocation).join(Payment).join(Due).where(*unpaid)
+    for party_id, due_id, ended_on, amount, method, number in session.execute(query):
+        bounces[party_id].append(BouncedPayment(due_id, ended_on or on, amount, method, number))
+    return bounces
+
+
+def load_reminder_schedule(session: Session) -> ReminderSchedule:
+    """Load the association's delays and number of dues reminders (COT-8)."""
+    row = load_association(session)
+    return ReminderSchedule(timedelta(row.reminder_after_days), timedelta(row.reminder_every_days), row.reminder_count)
+
+
+def load_payers(
+    session: Session, on: date, payment_ids: Collection[int], *, are_debtors: bool = False
+) -> tuple[Payer, ...]:
+    """Load the members who made the payments, sorted by name.
+
+    With ``are_debtors``, load the members whose dues were paid instead. Cancelled payments and held cheques are
+    ignored.
+    """
+    payments = {row.id: row for row in reversed(load_payment_rows(session, ids=payment_ids)) if row.is_received}
+    dues = {row.id: row for row in load_dues_paid_by(session, payment_ids, on)}
+    paid = select(Allocation.payment_id, Allocation.due_id).where(
+        Allocation.payment_id.in_(payments), is_allocation_active()
+    )
+    links = [(payments[payment_id], dues.get(due_id or 0)) for payment_id, due_id in session.execute(paid)]
+    ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
+    for payment, due in links:
+        party_id = payment.party_id if not are_debtors else due.party_id if due is not None else None
+        if party_id is not None:
+            of_payments, of_dues = ids_by_party.setdefault(party_id, (set(), set()))
+            of_payments.add(payment.id)
+            of_dues.update([due.id] if due is not None else [])
+    payers = (
+        Payer(
+            reader=reader,
+            payments=tuple(payment for id_, payment in payments.items() if id_ in ids_by_party[party_id][0]),
+            dues=tuple(due for id_, due in dues.items() if id_ in ids_by_party[party_id][1]),
+        )
+        for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, ids_by_party).items()
+    )
+    return tuple(sorted(payers, key=lambda payer: (payer.reader.sort_key, payer.reader.party_id)))
+
+
+def load_payment_request_ids(session: Session, people: Iterable[Debtor]) -> dict[int, list[int]]:
+    """Return by party id the ids of the messages that requested the debtors' unpaid dues.
+
+    For each due, this is its invoice, or else its call. Undelivered messages and cancelled invoices are ignored.
+    """
+    reached = (Message.state.in_(SENT_STATES), Message.digest != "")
+    calls = (
+        select(Due.id, Message.id)
+        .join(Mailing, (Mailing.kind == CALL) & (Mailing.about_id == Due.campaign_id))
+        .join(Message, (Message.mailing_id == Mailing.id) & (Message.party_id == Due.party_id))
+    )
+    invoices = select(Invoice.due_id, Message.id).join(Message, Message.paper == Invoice.number)
+    invoices = invoices.where(Invoice.cancels_id.is_(None), ~is_credited())
+    sent = (session.execute(query.where(*reached).order_by(Message.id)) for query in (calls, invoices))
+    latest: dict[int, int] = {due_id: message_id for rows in sent for due_id, message_id in rows}
+    by_party = {
+        debtor.reader.party_id: [latest[due.id] for due in debtor.dues if due.id in latest] for debtor in people
+    }
+    return {party_id: messages for party_id, messages in by_party.items() if messages}
+
+
+def has_cancelled_invoice(outgoing: PendingMessage) -> bool:
+    """Return whether an outgoing message carries an invoice cancelled by a credit note."""
+    numbers = select(Message.paper).where(
+        Message.mailing_id == outgoing.mailing.id, Message.party_id.in_(outgoing.party_ids)
+    )
+    return (
+        outgoing.session.scalar(select(Invoice.id).where(Invoice.number.in_(numbers), is_credited()).limit(1))
+        is not None
+    )
+
+
+def load_reminders_stamp(session: Session, excluded_id: int = 0) -> str:
+    """Return a token that changes whenever a new reminder or formal notice mailing is created.
+
+    Withdrawn messages and the mailing ``excluded_id`` are ignored.
+    """
+    query = select(func.max(Message.mailing_id)).join(Mailing, Mailing.id == Message.mailing_id)
+    conditions = (Mailing.kind.in_((REMINDER, NOTICE)), Message.state != MessageState.WITHDRAWN)
+    return str(session.scalar(query.where(*conditions, Mailing.id != excluded_id)) or "")
+
+
+def has_debt_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the recipients' dues or payments changed after the message was written."""
+    return any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment))
+
+
+def has_new_headcounts(outgoing: PendingMessage) -> bool:
+    """Return whether all recipients declared a headcount after the message was written."""
+    return all(outgoing.has_changed(Headcount, Headcount.party_id == party_id) for party_id in outgoing.party_ids)
+
+
+def has_reversed_payment(outgoing: PendingMessage) -> bool:
+    """Return whether a payment by or for the recipients was cancelled or refunded since queuing."""
+    allocated_ids = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(outgoing.party_ids))
+    of_recipients = Payment.party_id.in_(outgoing.party_ids) | Payment.id.in_(allocated_ids)
+    is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id))
+    return outgoing.has_changed(Payment, of_recipients & is_reversed)
+
+
+def find_acknowledged_payers(
+    session: Session, kind: str, people: Iterable[Payer], campaign_id: int | None = None
+) -> dict[int, date | None]:
+    """Find the payers who already have an up-to-date receipt or certificate for all their payments.
+
+    Returns the sending date (None if unsent) by party id. A receipt about one payment covers only that payment; a
+    certificate covers its ``campaign_id``.
+    """
+    replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    is_valid = Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}) & Message.id.not_in(replaced)
+    query = select(Message.party_id, Mailing.id, Mailing.about_id, Message.sent_on).join(Mailing)
+    by_party: dict[int | None, list[Any]] = defaultdict(list)
+    for row in session.execute(query.where(Mailing.kind == kind, is_valid).order_by(Message.id.desc())):
+        by_party[row.party_id].append(row)
+
+    def find_letter(party_id: int, payment_id: int) -> Any:
+        about = (campaign_id,) if campaign_id is not None else (None, payment_id)
+        last = next((letter for letter in by_party[party_id] if letter.about_id in about), None)
+        return (
+            None
+            if last is None or has_changed_since_mailing(session, last.id, Payment, Payment.id == payment_id)
+            else last
+        )
+
+    sent_dates = {}
+    for payer in people:
+        letters = [find_letter(payer.reader.party_id, payment.id) for payment in payer.payments]
+        if letters and None not in letters:
+            sent_dates[payer.reader.party_id] = max(letters, key=lambda letter: letter.id).sent_on
+    return sent_dates
+
+
+def _load_departure_dates(session: Session) -> dict[int, date]:
+    query = select_current_memberships(Membership.party_id, Membership.left_on, Membership.state_since)
+    ended = session.execute(query.where(Membership.state.in_(ENDED)))
+    return {party_id: left_on or since or date.min for party_id, left_on, since in ended}
+
+
+def _load_reminder_history(session: Session) -> dict[int, list[PastReminder]]:
+    """Load the delivered or queued reminders and formal notices, by party id."""
+    zone = ZoneInfo(load_time_zone(session))
+    replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    query = (
+        select(Message.party_id, Mailing.kind, Mailing.created_at, func.min(Message.sent_on))
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        # e-mail and paper copies count once
+        .group_by(Message.party_id, Mailing.id, Mailing.kind, Mailing.created_at)
+        .where(
+            Mailing.kind.in_((REMINDER, NOTICE)),
+            Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}),
+            Message.id.not_in(replaced),
+        )
+    )
+    history: dict[int, list[PastReminder]] = {}
+    for party_id, kind, created_at, sent_on in session.execute(query):
+        created_on = created_at.astimezone(zone).date()
+        history.setdefault(party_id or 0, []).append(
+            PastReminder(created_on=created_on, sent_on=sent_on, is_notice=kind == NOTICE)
+        )
+    return history

@@ -1,0 +1,352 @@
+"""Load payments, open dues, credits and possible payers."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Container
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, case, func, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import search_key, sort_name
+from secretariat.db.column_types import Cents
+from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, Payment, Refund
+from secretariat.features.dues.queries.balance_sql import (
+    LATEST,
+    DuesBalanceSql,
+    is_allocation_active,
+    is_allocation_held,
+    is_due_active,
+    load_instalment_plans,
+)
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow, RefundRow
+from secretariat.features.dues.rules import ZERO, Charge, PartlyRefundedError, apply_allocations
+from secretariat.features.dues.rules.expected_payment_and_batch_total import compute_expected_amounts
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules import ENDED
+
+_MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
+_PAYMENT_COLUMNS = (
+    Payment.id,
+    Payment.version,
+    Payment.party_id,
+    Payment.number,
+    Payment.paid_on,
+    Payment.amount,
+    Payment.method,
+    Payment.cheque_number,
+    Payment.bank,
+    Payment.reference,
+    Payment.note,
+    Payment.cancelled_on,
+    Payment.cancel_reason,
+    Payment.payer,
+    Payment.deposit_from,
+    Payment.slip_id,
+    Payment.ending,
+)
+
+
+def load_open_charges(
+    session: Session,
+    party_ids: Collection[int | None] | None = None,
+    due_ids: Collection[int] = (),
+    *,
+    settled: Collection[int] = (),
+) -> dict[int, tuple[Charge, ...]]:
+    """Load the dues with an outstanding balance, by party id, oldest first.
+
+    Args:
+        party_ids: Parties to load; all by default.
+        due_ids: Dues to load besides those of ``party_ids``.
+        settled: Ids of dues to include even if fully paid.
+    """
+    conditions = () if party_ids is None else (Due.party_id.in_(party_ids) | Due.id.in_(due_ids),)
+    ledger = DuesBalanceSql(LATEST, *conditions)
+    query = (
+        ledger.select_dues(
+            Due.party_id,
+            Due.id,
+            Campaign.year,
+            ledger.amount,
+            Due.called_on,
+            Due.due_on,
+            Due.starts_on,
+            Due.ends_on,
+            ledger.paid,
+        )
+        .where(is_due_active(), or_(ledger.amount > ledger.paid, *(Due.id == due_id for due_id in settled)))
+        .order_by(Due.due_on, Due.id)
+    )
+    charges: dict[int, list[Charge]] = {}
+    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid in session.execute(query):
+        charges.setdefault(party_id, []).append(
+            Charge(
+                id=id_,
+                year=year,
+                amount=amount,
+                called_on=called_on,
+                due_on=due_on,
+                starts_on=starts_on,
+                ends_on=ends_on,
+                paid=paid,
+            )
+        )
+    return {party_id: tuple(party_charges) for party_id, party_charges in charges.items()}
+
+
+def load_held_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
+    """Load the amounts that held cheques will pay, by due id.
+
+    ``conditions`` filter the allocations and payments.
+    """
+    query = (
+        select(Allocation.due_id, func.sum(Allocation.amount, type_=Cents))
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(is_allocation_held(), *conditions)
+        .group_by(Allocation.due_id)
+    )
+    return {due_id: part for due_id, part in session.execute(query) if due_id is not None}
+
+
+def load_credits(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[Allocation]]:
+    """Load the money received but not allocated to a due, by the payer's party id, oldest first.
+
+    Unknown payers are under the key 0.
+    """
+    query = (
+        select(Payment.party_id, Allocation)
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(Allocation.due_id.is_(None), is_allocation_active())
+        .order_by(Payment.paid_on, Payment.id)
+    )
+    if party_ids is not None:
+        query = query.where(Payment.party_id.in_(party_ids))
+    by_party: dict[int, list[Allocation]] = {}
+    for party_id, credit in session.execute(query):
+        by_party.setdefault(party_id or 0, []).append(credit)
+    return by_party
+
+
+def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
+    """Raise ``PartlyRefundedError`` if one of the payments has a refund."""
+    query = select(Refund.amount, Refund.refunded_on, Payment.number).join(Payment).where(Payment.id.in_(payment_ids))
+    if (refund := session.execute(query.limit(1)).first()) is not None:
+        raise PartlyRefundedError(
+            N_("{amount} of the payment {number} were refunded on {date}: first take that refund away."),
+            amount=format_money(refund.amount, load_currency(session)),
+            number=refund.number,
+            date=format_short_date(refund.refunded_on),
+        )
+
+
+def load_payment_rows(
+    session: Session, since: date | None = None, ids: Collection[int] | None = None, waiting: Container[int] = ()
+) -> tuple[PaymentRow, ...]:
+    """Load payments, including cancelled ones, latest first, optionally filtered by date or id.
+
+    ``waiting`` holds the ids of the cheques to flag as awaiting deposit. Runs five SQL statements.
+    """
+    currency = load_currency(session)
+    query = (
+        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, DepositSlip.number)
+        .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(DepositSlip, DepositSlip.id == Payment.slip_id)
+        .order_by(Payment.paid_on.desc(), Payment.id.desc())
+    )
+    # A cancelled payment still shows the dues that it was allocated to.
+    parts = (
+        select(Allocation.payment_id, Due.reference, Allocation.amount, Allocation.begins_on)
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .outerjoin(Due, Due.id == Allocation.due_id)
+        .where(Allocation.ends_on.is_(None) | Payment.cancelled_on.is_not(None))
+    )
+    numbers = select(Membership.party_id, func.max(Membership.number)).group_by(Membership.party_id)
+    refunded = select(Refund).order_by(Refund.refunded_on, Refund.id)
+    if since is not None:
+        query = query.where(Payment.paid_on >= since)
+        parts = parts.where(Payment.paid_on >= since)
+    if ids is not None:
+        query, parts = query.where(Payment.id.in_(ids)), parts.where(Allocation.payment_id.in_(ids))
+        numbers = numbers.where(Membership.party_id.in_(select(Payment.party_id).where(Payment.id.in_(ids))))
+        refunded = refunded.where(Refund.payment_id.in_(ids))
+    refunds: dict[int, tuple[RefundRow, ...]] = {}
+    for refund in session.scalars(refunded):
+        refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), copy_fields(RefundRow, refund))
+    references: dict[int, dict[str, None]] = {}
+    credits: dict[int, Decimal] = {}
+    received = set(refunds)
+    for payment_id, due, amount, begins_on in session.execute(parts.order_by(Allocation.id)):
+        if begins_on is not None:
+            received.add(payment_id)
+        if due is None:
+            credits[payment_id] = credits.get(payment_id, ZERO) + amount
+        else:
+            references.setdefault(payment_id, {})[due] = None
+    number_of = dict(session.execute(numbers).all())
+    rows = []
+    for (
+        id_,
+        version,
+        party_id,
+        number,
+        paid_on,
+        amount,
+        method,
+        cheque_number,
+        bank,
+        reference,
+        note,
+        cancelled_on,
+        cancel_reason,
+        payer,
+        deposit_from,
+        slip_id,
+        ending,
+        name,
+        sort_key,
+        deposit_slip,
+    ) in session.execute(query):
+        member_number = number_of.get(party_id or 0, "")
+        name = name or payer
+        allocated_to = ", ".join(references.get(id_, ()))
+        rows.append(
+            PaymentRow(
+                id=id_,
+                version=version,
+                party_id=party_id,
+                member_number=member_number,
+                name=name,
+                sort_key=sort_key or sort_name(payer),
+                number=number,
+                paid_on=paid_on,
+                amount=amount,
+                method=method,
+                cheque_number=cheque_number,
+                bank=bank,
+                reference=reference,
+                note=note,
+                allocated_to=allocated_to,
+                credit=ZERO if cancelled_on else credits.get(id_, ZERO),
+                kept_until=None if cancelled_on or id_ in received else deposit_from,
+                slip_id=slip_id,
+                deposit_slip=deposit_slip or "",
+                cancelled_on=cancelled_on,
+                cancel_reason=cancel_reason,
+                ending=ending,
+                is_waiting=id_ in waiting,
+                refunds=refunds.get(id_, ()),
+                search_key=search_key(
+                    name,
+                    member_number,
+                    number,
+                    cheque_number,
+                    bank,
+                    reference,
+                    allocated_to,
+                    format_short_date(paid_on),
+                    format_money(amount, currency),
+                    deposit_slip or "",
+                ),
+            )
+        )
+    return tuple(rows)
+
+
+def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraft:
+    """Load the initial data of the payment form for a member; fail if the member no longer exists."""
+    party = session.get(Party, party_id)
+    if party is None:
+        raise NotFoundError(N_("This member no longer exists: it was deleted elsewhere."))
+    charges = load_open_charges(session, [party_id]).get(party_id, ())
+    ids = [charge.id for charge in charges]
+    name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
+    names = {id_: (reference, label) for id_, reference, label in name_rows}
+    remaining = apply_allocations(charges, load_held_amounts(session, Allocation.due_id.in_(ids)))
+    return PaymentDraft(
+        party_id=party_id,
+        number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
+        name=party.name,
+        dues=tuple(
+            OpenDue(charge=charge, reference=names[charge.id][0], label=names[charge.id][1] or str(charge.year))
+            for charge in charges
+        ),
+        credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),
+        owed=sum((charge.balance for charge in charges), ZERO),
+        expected=sum(
+            compute_expected_amounts(
+                remaining, load_instalment_plans(session, LATEST, Due.party_id == party_id), on
+            ).values(),
+            ZERO,
+        ),
+        banks=load_bank_names(session),
+        currency=load_currency(session).code,
+    )
+
+
+def load_bank_names(session: Session) -> tuple[str, ...]:
+    """Load the bank names of recent cheques, most frequent first."""
+    latest = select(func.max(Payment.id)).scalar_subquery()
+    query = (
+        select(Payment.bank)
+        .where(Payment.bank != "", Payment.id > latest - _RECENT_PAYMENT_COUNT)
+        .group_by(Payment.bank)
+        .order_by(func.count(Payment.id).desc(), Payment.bank)
+        .limit(_MAX_BANKS)
+    )
+    return tuple(session.scalars(query))
+
+
+def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
+    """Load the unarchived current and former members, sorted by name with former members last."""
+    has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
+    search_columns = (Party.short_name, Party.siret, Party.ridet)
+    query = (
+        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left, *search_columns)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Party.is_archived.is_(False))
+        .group_by(Party.id, Party.name, Party.sort_key, *search_columns)
+        .order_by(has_left, Party.sort_key, Party.id)
+    )
+    people: defaultdict[int, list[str]] = defaultdict(list)
+    contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
+    for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
+        people[organisation_id].append(name)
+    return tuple(
+        PayerRow(
+            party_id=id_,
+            number=number,
+            name=name,
+            sort_key=sort_key,
+            search_key=search_key(name, number, *people[id_], *others),
+            people=tuple(people[id_]),
+            has_left=bool(is_gone),
+        )
+        for id_, number, name, sort_key, is_gone, *others in session.execute(query)
+    )
+
+
+def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int], Any]:
+    """Load the uncancelled dues of the given years, keyed by (party id, year).
+
+    Each row has ``id``, ``amount``, ``received`` and ``ever``, the total received including payments cancelled since.
+    """
+    ever = select(func.coalesce(func.sum(Allocation.amount), 0, type_=Cents)).where(Allocation.due_id == Due.id)
+    ledger = DuesBalanceSql()
+    query = ledger.select_dues(
+        Due.party_id,
+        Campaign.year,
+        Due.id,
+        ledger.amount.label("amount"),
+        ledger.paid.label("received"),
+        ever.correlate(Due).scalar_subquery().label("ever"),
+    ).where(is_due_active(), Campaign.year.in_(years))
+    return {(row.party_id, row.year): row for row in session.execute(query)}

@@ -1,0 +1,95 @@
+"""Load the dues scales with their lines, reductions and years of use."""
+
+from __future__ import annotations
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.money import EUR, Currency, get_currency
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.rows import ScaleRow
+from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
+from secretariat.features.dues.rules.reductions import Reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.models import Category, Membership
+from secretariat.features.members.rules import State
+
+
+def load_currency(session: Session) -> Currency:
+    """Load the association's currency; euros if none is set."""
+    code = session.scalar(select(Association.currency))
+    return get_currency(code) if code else EUR
+
+
+def has_amounts(session: Session) -> bool:
+    """Return whether any scale line, due or payment exists, which prevents changing the currency."""
+    queries = (select(ScaleLine.id), select(Due.id), select(Payment.id))
+    return any(session.scalar(query.limit(1)) is not None for query in queries)
+
+
+def load_scale_lines(session: Session, scale_id: int | None = None) -> dict[int, tuple[ScaleLineRow, ...]]:
+    """Load the lines of dues scales by scale id, sorted by category and bracket."""
+    query = (
+        select(ScaleLine, Category.name)
+        .join(Category, Category.id == ScaleLine.category_id)
+        .order_by(Category.position, Category.id, ScaleLine.from_headcount)
+    )
+    if scale_id is not None:
+        query = query.where(ScaleLine.scale_id == scale_id)
+    lines: dict[int, list[ScaleLineRow]] = {}
+    for line, category in session.execute(query):
+        lines.setdefault(line.scale_id, []).append(copy_fields(ScaleLineRow, line, category=category))
+    return {key: tuple(group) for key, group in lines.items()}
+
+
+def load_scale_reductions(session: Session) -> dict[int, tuple[Reduction, ...]]:
+    """Load the reduction rules by scale id, in order of entry."""
+    reductions: dict[int, tuple[Reduction, ...]] = {}
+    for rule in session.scalars(select(ScaleReduction).order_by(ScaleReduction.id)):
+        reductions[rule.scale_id] = (*reductions.get(rule.scale_id, ()), copy_fields(Reduction, rule))
+    return reductions
+
+
+def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
+    """Load all dues scales, newest first, in four SQL statements."""
+    lines, rules = load_scale_lines(session), load_scale_reductions(session)
+    years: dict[int, list[int]] = {}
+    for scale_id, year in session.execute(select(Campaign.scale_id, Campaign.year).order_by(Campaign.year)):
+        years.setdefault(scale_id, []).append(year)
+    return tuple(
+        copy_fields(
+            ScaleRow,
+            scale,
+            lines=lines.get(scale.id, ()),
+            years=tuple(years.get(scale.id, ())),
+            reductions=rules.get(scale.id, ()),
+        )
+        for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
+    )
+
+
+def load_scale_detail(session: Session) -> ScaleDetail:
+    """Load all dues scales, and the member categories with their counts of active members."""
+    active = (
+        select(func.count(Membership.id))
+        .where(Membership.category_id == Category.id, Membership.state == State.ACTIVE)
+        .scalar_subquery()
+    )
+    categories = session.execute(
+        select(Category.id, Category.name, Category.is_honorary, active).order_by(Category.position, Category.id)
+    )
+    year = session.execute(select(Association.year_kind, Association.year_start_month)).first()
+    kind, month = year or (MembershipYearKind.CIVIL, 1)
+    return ScaleDetail(
+        year_kind=kind,
+        year_start_month=month,
+        scales=load_scale_rows(session),
+        categories=tuple(
+            CategoryChoice(id=id_, name=name, is_honorary=is_honorary, member_count=count)
+            for id_, name, is_honorary, count in categories
+        ),
+        currency=load_currency(session).code,
+    )

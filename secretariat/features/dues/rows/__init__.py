@@ -1,0 +1,359 @@
+"""Define the frozen rows of dues, campaigns and payments used by screens, lists and documents."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import pgettext
+from secretariat.features.dues.rules import (
+    ZERO,
+    Charge,
+    DueLineKind,
+    DuesStatus,
+    PaymentMethod,
+    PaymentReversal,
+    Prorata,
+)
+from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from secretariat.features.dues.rules.reductions import Reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.rows import MemberAddressee
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueChange:
+    """Hold a dated increase or decrease of a due."""
+
+    kind: DueLineKind
+    amount: Decimal
+    reason: str
+    noted_on: date
+    former_headcount: int | None = None  # set for a headcount correction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueRow:
+    """Hold a due with its balance and status as of a date."""
+
+    id: int
+    version: int
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    reference: str
+    year: int
+    label: str  # of the year, « 2026-2027 »
+    category: str
+    bracket: str
+    headcount: int | None
+    full_amount: Decimal
+    called: Decimal
+    paid: Decimal
+    balance: Decimal
+    overdue: Decimal  # the part of the balance past its due date
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date  # of the next instalment, where some were agreed
+    instalments: tuple[ScheduledInstalment, ...]
+    standing: DuesStatus
+    last_paid_on: date | None
+    last_sent_on: date | None
+    reminded_on: date | None
+    promised_on: date | None
+    debited_on: date | None  # date of a planned direct debit
+    is_disputed: bool
+    kept_until: date | None  # deposit date of a held cheque for this due
+    has_left: bool
+    is_cancelled: bool
+    lines: tuple[DueChange, ...]
+    reason: str
+    search_key: str
+    invoice: str = ""  # number of the uncancelled invoice
+    reduction_percent: int | None = None
+
+    @property
+    def reduction(self) -> str:
+        """Return the name of the reduction rule applied when the due was called; empty if none."""
+        return self.lines[0].reason if self.reduction_percent and self.lines else ""
+
+    @property
+    def corrections(self) -> tuple[DueChange, ...]:
+        """Return the adjustments caused by headcount corrections."""
+        return tuple(line for line in self.lines if line.former_headcount is not None)
+
+    def limit_to_overdue(self) -> DueRow:
+        """Return a copy of the due without the amounts not yet payable, for use in a reminder."""
+        return replace(self, called=self.called - self.balance + self.overdue, balance=self.overdue)
+
+
+def format_due_status(row: DueRow) -> str:
+    """Return the translated status of a due, such as « En retard », « Réglée » or « Annulée »."""
+    if row.is_cancelled:
+        return pgettext("dues", "Cancelled")
+    return {
+        DuesStatus.UP_TO_DATE: pgettext("dues", "Paid"),
+        DuesStatus.PARTLY: pgettext("dues", "Partly paid"),
+        DuesStatus.DUE: pgettext("dues", "To come"),
+        DuesStatus.LATE: pgettext("dues", "Late"),
+        DuesStatus.EXEMPT: pgettext("dues", "Exempt"),
+        DuesStatus.NOT_CALLED: pgettext("dues", "Not called"),
+    }[row.standing]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignRow:
+    """Hold a dues campaign for lists and selectors."""
+
+    id: int
+    version: int
+    year: int
+    label: str
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int
+    prorata: Prorata
+    sent_on: date | None
+    closed_on: date | None
+
+    @property
+    def is_open(self) -> bool:
+        return self.closed_on is None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesTotal:
+    """Hold a total amount and the number of dues in it."""
+
+    amount: Decimal = ZERO
+    count: int = 0
+
+    def apply_change(self, removed: DuesTotal, added: DuesTotal) -> DuesTotal:
+        """Return a new total with ``removed`` subtracted and ``added`` added."""
+        return DuesTotal(
+            amount=self.amount - removed.amount + added.amount, count=self.count - removed.count + added.count
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignFigures:
+    """Hold a campaign's called, collected, upcoming and overdue totals as of a date.
+
+    ``collected.count`` counts the dues paid in full; ``partly_count`` those paid in part, late or not.
+    """
+
+    called: DuesTotal
+    collected: DuesTotal
+    to_come: DuesTotal
+    late: DuesTotal
+    partly_count: int
+
+    def apply_change(self, removed: CampaignFigures, added: CampaignFigures) -> CampaignFigures:
+        """Return new campaign totals with ``removed`` subtracted and ``added`` added."""
+        return CampaignFigures(
+            called=self.called.apply_change(removed.called, added.called),
+            collected=self.collected.apply_change(removed.collected, added.collected),
+            to_come=self.to_come.apply_change(removed.to_come, added.to_come),
+            late=self.late.apply_change(removed.late, added.late),
+            partly_count=self.partly_count - removed.partly_count + added.partly_count,
+        )
+
+    @property
+    def share(self) -> Fraction:
+        """Return the collected fraction, rounded down to a whole percent so that 100 % means fully paid."""
+        ratio = Fraction(self.collected.amount) / Fraction(self.called.amount) if self.called.amount else Fraction(1)
+        return Fraction(int(ratio * 100), 100)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OverdueYear:
+    """Hold the overdue total of one year, reminded or not; see ``DebtsDetail`` for the debtors to remind."""
+
+    year: int
+    figure: DuesTotal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignDetail:
+    """Hold the data of the campaign screen as of a date; ``campaign`` is None if there is none.
+
+    ``late`` totals the ``overdue`` dues of every year, latest first, since a new campaign does not clear old debts.
+    """
+
+    campaign: CampaignRow | None
+    campaigns: tuple[CampaignRow, ...]
+    figures: CampaignFigures
+    rows: tuple[DueRow, ...]
+    uncalled_count: int
+    has_scale: bool
+    has_members: bool
+    currency: str
+    on: date
+    late: tuple[OverdueYear, ...] = ()
+    overdue: tuple[DueRow, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefundRow:
+    """Hold a refund of a payment's credit."""
+
+    id: int
+    refunded_on: date
+    amount: Decimal
+    method: PaymentMethod
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentRow:
+    """Hold a payment for the payment list; a cancelled payment stays listed with its number."""
+
+    id: int
+    version: int
+    party_id: int | None  # None if the payer is not in the database
+    member_number: str
+    name: str
+    sort_key: str
+    number: str
+    paid_on: date
+    amount: Decimal
+    method: PaymentMethod
+    cheque_number: str
+    bank: str
+    reference: str
+    note: str
+    allocated_to: str
+    credit: Decimal
+    kept_until: date | None
+    cancelled_on: date | None
+    cancel_reason: str
+    search_key: str
+    slip_id: int | None = None
+    deposit_slip: str = ""  # number of the deposit slip
+    ending: PaymentReversal | None = None
+    refunds: tuple[RefundRow, ...] = ()
+    is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
+
+    @property
+    def received(self) -> Decimal:
+        """Return the amount net of refunds; zero for a cancelled payment or a held cheque."""
+        if self.cancelled_on or self.kept_until:
+            return ZERO
+        return self.amount - sum(refund.amount for refund in self.refunds) if self.refunds else self.amount
+
+    @property
+    def is_received(self) -> bool:
+        """Return whether the net amount received is not zero."""
+        return bool(self.received)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Payer:
+    """Hold a member who paid or was paid for, with the payments and their dues, oldest first."""
+
+    reader: MemberAddressee
+    payments: tuple[PaymentRow, ...]
+    dues: tuple[DueRow, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenDue:
+    """Hold an unpaid due to which a payment can be allocated."""
+
+    charge: Charge
+    reference: str
+    label: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentDraft:
+    """Hold the initial data of the payment form: member, open dues (oldest first) and known banks.
+
+    ``expected`` is the suggested amount, as in batch entry.
+    """
+
+    party_id: int
+    number: str
+    name: str
+    dues: tuple[OpenDue, ...]
+    credit: Decimal
+    owed: Decimal
+    expected: Decimal
+    banks: tuple[str, ...]
+    currency: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PayerRow:
+    """Hold a current or former member for the payer selector; ``people`` are an organisation's contacts."""
+
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    search_key: str
+    people: tuple[str, ...] = ()
+    has_left: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ScaleRow:
+    """A scale with its lines in the order of the categories, and the years it was used for."""
+
+    id: int
+    version: int
+    name: str
+    effective_on: date
+    prorata: Prorata
+    lines: tuple[ScaleLineRow, ...]
+    years: tuple[int, ...]
+    reductions: tuple[Reduction, ...] = ()
+    resolution_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UncallableMember:
+    """Hold an active member whose dues cannot be computed, with the error to fix."""
+
+    party_id: int
+    membership_id: int
+    number: str
+    name: str
+    problem: UserError
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignPreview:
+    """Hold the totals that a campaign would call; ``by_category`` is keyed by category name."""
+
+    count: int
+    total: Decimal
+    exempt_count: int
+    reduced_count: int
+    left_out: tuple[UncallableMember, ...]
+    by_category: Mapping[str, DuesTotal] = field(default_factory=dict)
+    reductions: DuesTotal = DuesTotal()  # already deducted from the other amounts
+    currency: str = "EUR"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CampaignDraft:
+    """Hold the default values of a new campaign; ``scale_id`` is None if there is no scale."""
+
+    year: int
+    label: str
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int | None
+    prorata: Prorata
+    scales: tuple[ScaleRow, ...]
+    currency: str

@@ -1,0 +1,61 @@
+"""Define the rows of invoices and credit notes used by screens and documents."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.rules.invoice_tax import Taxation
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvoiceRow:
+    """An invoice as it was issued, or the credit note that ``cancels`` one; ``lines`` are without tax."""
+
+    id: int
+    number: str
+    due_id: int
+    party_id: int
+    name: str
+    parties: tuple[tuple[str, str], ...]
+    lines: tuple[tuple[str, Decimal], ...]
+    issued_on: date
+    due_on: date
+    taxation: Taxation
+    net: Decimal
+    tax: Decimal
+    order_reference: str
+    reason: str
+    cancels: str
+    cancelled_issue_on: date | None  # issue date of the invoice that this credit note cancels
+    cancelled_by: str
+    traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
+    # (paid at issue, last payment date); None on older invoices
+    received: tuple[Decimal, date | None] | None = None
+
+    @property
+    def total(self) -> Decimal:
+        return self.net + self.tax
+
+    @property
+    def is_active(self) -> bool:
+        """Return whether this is an invoice that no credit note has cancelled."""
+        return not (self.cancels or self.cancelled_by)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvoiceBook:
+    """All invoices and credit notes, in the order of their issue.
+
+    The Factur-X of the ``unaddressed`` parties would lack its buyer's electronic address (BR-FR-12): organisations
+    with neither SIRET nor VAT number, persons without e-mail either.
+    """
+
+    rows: tuple[InvoiceRow, ...]
+    territory: Territory
+    currency: str
+    unaddressed: frozenset[int] = frozenset()

@@ -1,0 +1,107 @@
+"""Compute how a headcount declared after the call changes a due (COT-2)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.money import Currency
+from secretariat.features.dues.rules import ZERO, Prorata, compute_vat, prorate_dues
+from secretariat.features.dues.rules.reductions import apply_discount
+
+REQUEST, CORRECTION = "headcount_request", "dues_correction"
+"""Template names, also used as mailing kinds."""
+
+_SUSPICIOUS_RATIO = 5
+
+
+class HeadcountOutcome(TextChoices):
+    """Effect of a member's declared headcount on the dues called."""
+
+    UNKNOWN = "unknown", N_("To be recognised")  # an imported line not yet matched with a member
+    AMEND = "amend", N_("To be corrected")
+    COMPLEMENT = "complement", N_("Complement")
+    CREDIT = "credit", N_("Overpaid")
+    INVOICED = "invoiced", N_("Invoiced already")
+    BY_HAND = "by_hand", N_("Changed by hand")
+    NEXT_CALL = "next_call", N_("For the next call")
+    CORRECTED = "corrected", N_("Corrected")
+    SAME = "same", N_("Same dues")
+    SILENT = "silent", N_("Not given again")
+
+
+BULK_CORRECTABLE = frozenset({HeadcountOutcome.AMEND, HeadcountOutcome.COMPLEMENT, HeadcountOutcome.CREDIT})
+INDIVIDUALLY_CORRECTABLE = BULK_CORRECTABLE | {HeadcountOutcome.BY_HAND}
+IN_ANOTHER_BRACKET = INDIVIDUALLY_CORRECTABLE | {
+    HeadcountOutcome.INVOICED,
+    HeadcountOutcome.NEXT_CALL,
+    HeadcountOutcome.CORRECTED,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueBasis:
+    """Hold how a due was computed from its bracket's ``full_amount``, and its later changes.
+
+    ``called`` is the current total, including ``tax`` and the manual adjustments ``by_hand``.
+    """
+
+    full_amount: Decimal
+    reduction_percent: int | None = None
+    prorata: Prorata = Prorata.NONE
+    joined_on: date | None = None
+    starts_on: date
+    ends_on: date
+    called: Decimal
+    tax: Decimal = ZERO
+    by_hand: Decimal = ZERO
+    paid: Decimal = ZERO
+    is_invoiced: bool = False
+
+    def compute_change(self, full_amount: Decimal, currency: Currency) -> tuple[Decimal, Decimal]:
+        """Return the signed (net, tax) change of the due if its bracket amount becomes ``full_amount``.
+
+        The prorata and reduction of the call apply to both amounts. The due never goes below zero, and a change already
+        made by hand is not repeated.
+        """
+        new, old = (
+            prorate_dues(
+                apply_discount(amount, self.reduction_percent),
+                self.prorata,
+                self.joined_on,
+                self.starts_on,
+                self.ends_on,
+                currency,
+            )
+            for amount in (full_amount, self.full_amount)
+        )
+        net = self.called - self.tax
+        change = ZERO if new - old == self.by_hand else max(new - old, -net)
+        if not (self.tax and net and change):
+            return change, ZERO
+        return change, compute_vat(net + change, round(self.tax * 100 / net, 1), currency) - self.tax
+
+    def classify_change(self, change: Decimal) -> HeadcountOutcome:
+        """Return the kind of correction that a change of the due needs, or why it cannot be done in bulk."""
+        if not change:
+            return HeadcountOutcome.AMEND  # only the bracket changes
+        if self.is_invoiced:
+            return HeadcountOutcome.INVOICED
+        if self.by_hand:
+            return HeadcountOutcome.BY_HAND
+        if self.called + change < self.paid:
+            return HeadcountOutcome.CREDIT
+        return HeadcountOutcome.COMPLEMENT if self.paid and change > 0 else HeadcountOutcome.AMEND
+
+
+def get_headcount_date(starts_on: date, called_on: date) -> date:
+    """Return the reference date for headcounts: the start of the year, or the call date if earlier."""
+    return min(starts_on, called_on)
+
+
+def is_suspicious_headcount(previous: int, declared: int) -> bool:
+    """Return whether two headcounts differ fivefold or more, which suggests a typo; zero counts as one."""
+    few, many = sorted((previous, declared))
+    return many >= _SUSPICIOUS_RATIO * max(few, 1)

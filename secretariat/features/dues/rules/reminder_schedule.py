@@ -1,0 +1,168 @@
+"""Decide which debtors get a reminder, when, and at which level (COT-8)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Self
+
+from secretariat.core.i18n import N_, Reason, TextChoices, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.features.mail.rules import REMINDER_MAILING_KINDS
+
+CALL, (REMINDER, NOTICE) = "dues_call", REMINDER_MAILING_KINDS
+"""Kinds of the dues mailings in the outbox."""
+
+REMINDER_GRACE_PERIOD = timedelta(days=15)
+"""Minimum interval between two letters, and the time allowed for an answer or a direct debit."""
+
+
+class ReminderLevel(TextChoices):
+    """Firmness of a reminder, raised by one step after each delivered letter."""
+
+    FIRST = "first", N_("First reminder")
+    SECOND = "second", N_("Second reminder")
+    LAST = "last", N_("Last reminder")
+    NOTICE = "notice", N_("Formal notice")
+
+
+@dataclass(frozen=True, slots=True)
+class ReminderSchedule:
+    """Hold the timing of dues reminders.
+
+    ``after`` is the delay from the due date to the first reminder, ``every`` the interval between letters, and
+    ``count`` the number of reminders (three at most) before the formal notice.
+    """
+
+    after: timedelta
+    every: timedelta
+    count: int
+
+    def get_next_level(self, sent_count: int) -> ReminderLevel:
+        """Return the level of the letter that follows ``sent_count`` reminders."""
+        return tuple(ReminderLevel)[sent_count] if sent_count < self.count else ReminderLevel.NOTICE
+
+
+class ReminderHoldReason(TextChoices):
+    """Reason why a debtor gets no letter today; ``brief`` is the short column text and may contain ``{day}``."""
+
+    brief: str
+
+    def __new__(cls, value: str, label: str = "", brief: str = N_("Too soon")) -> Self:
+        hold = str.__new__(cls, value)
+        hold._value_, hold.label, hold.brief = value, label, brief
+        return hold
+
+    NOT_LATE = "not_late", N_("nothing is late")
+    LEFT = "left", N_("left the association on {date}"), N_("No longer a member")
+    DISPUTED = "disputed", N_("contests what is asked"), N_("Disputed")
+    PROMISED = "promised", N_("promised to pay by {date}"), N_("Promised for {day}")
+    DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debited on {day}")
+    CHEQUE = "cheque", N_("gave a cheque that is kept until {date}"), N_("Cheque kept until {day}")
+    AT_BANK = (
+        "at_bank",
+        N_("seems to have paid: a bank line of {date} is still to be decided"),
+        N_("At the bank on {day}"),
+    )
+    UNSENT = "unsent", N_("the letter of {date} has not left yet"), N_("Letter still to leave")
+    REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
+    RECENT = "recent", N_("late since {date} only")
+    NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}"), N_("Given notice on {day}")
+    REMINDERS_FIRST = "reminders_first", N_("has not had all the reminders yet")
+    NOTICE_NEXT = "notice_next", N_("had all the reminders: the formal notice comes next"), N_("Formal notice")
+    NEXT = "next", N_("next letter from {date}"), N_("Next letter on {day}")
+    NO_ADDRESS = "no_address", N_("has no postal address"), N_("No address")
+
+
+@dataclass(frozen=True, slots=True)
+class ReminderHold:
+    """Pair a reason for withholding a reminder with the date to which it refers."""
+
+    hold: ReminderHoldReason
+    day: date | None = None
+
+    @property
+    def reason(self) -> Reason:
+        return self.hold.label, {"date": format_date(self.day)} if self.day else {}
+
+    @property
+    def text(self) -> str:
+        return _(self.hold.label, **self.reason[1])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PastReminder:
+    """Hold the creation date of a reminder or formal notice, and its sending date if it was sent."""
+
+    created_on: date
+    sent_on: date | None
+    is_notice: bool = False
+
+
+def list_reminder_dates(history: Collection[PastReminder], since: date) -> tuple[date, ...]:
+    """Return the sorted dates of the reminders sent after the due date ``since``."""
+    return tuple(sorted(letter.sent_on for letter in history if letter.sent_on and letter.sent_on > since))
+
+
+def find_reminder_hold(
+    since: date | None,
+    history: Collection[PastReminder],
+    on: date,
+    cycle: ReminderSchedule,
+    *,
+    is_notice: bool = False,
+    is_disputed: bool = False,
+    promised_on: date | None = None,
+    debited_on: date | None = None,
+    kept_until: date | None = None,
+    at_bank_on: date | None = None,
+    left_on: date | None = None,
+) -> ReminderHold | None:
+    """Return the first reason not to send a debtor a reminder on a date, or None to send it.
+
+    Args:
+        since: Due date of the oldest overdue amount; None if nothing is overdue.
+        promised_on: Latest promised payment date.
+        debited_on: Date of a planned direct debit; a grace period follows because the statement comes later.
+        kept_until: Deposit date of a held cheque.
+        at_bank_on: Date of a bank line that probably pays the debt.
+    """
+    if since is None:
+        return ReminderHold(ReminderHoldReason.NOT_LATE)
+    if left_on is not None:
+        return ReminderHold(ReminderHoldReason.LEFT, left_on)
+    if at_bank_on is not None:
+        return ReminderHold(ReminderHoldReason.AT_BANK, at_bank_on)
+    if is_disputed:
+        return ReminderHold(ReminderHoldReason.DISPUTED)
+    if promised_on is not None and promised_on >= on:
+        return ReminderHold(ReminderHoldReason.PROMISED, promised_on)
+    if debited_on is not None and on < debited_on + REMINDER_GRACE_PERIOD:
+        return ReminderHold(ReminderHoldReason.DEBIT, debited_on)
+    if kept_until is not None:
+        return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
+    return _find_schedule_hold(
+        since, [letter for letter in history if (letter.sent_on or letter.created_on) > since], on, cycle, is_notice
+    )
+
+
+def _find_schedule_hold(
+    since: date, history: Collection[PastReminder], on: date, cycle: ReminderSchedule, is_notice: bool
+) -> ReminderHold | None:
+    if any(letter.sent_on is None for letter in history):
+        return ReminderHold(ReminderHoldReason.UNSENT, max(letter.created_on for letter in history))
+    sent = list_reminder_dates(history, since)
+    if sent and on < sent[-1] + REMINDER_GRACE_PERIOD:
+        return ReminderHold(ReminderHoldReason.REMINDED, sent[-1])
+    if on < since + cycle.after:
+        return ReminderHold(ReminderHoldReason.RECENT, since)
+    if any(letter.is_notice for letter in history):
+        return ReminderHold(ReminderHoldReason.NOTICE_GIVEN, sent[-1])
+    if is_notice and cycle.get_next_level(len(sent)) is not ReminderLevel.NOTICE:
+        return ReminderHold(ReminderHoldReason.REMINDERS_FIRST)
+    if not is_notice and cycle.get_next_level(len(sent)) is ReminderLevel.NOTICE:
+        return ReminderHold(ReminderHoldReason.NOTICE_NEXT)
+    if sent and on < sent[-1] + cycle.every:
+        return ReminderHold(ReminderHoldReason.NEXT, sent[-1] + cycle.every)
+    return None

@@ -1,0 +1,260 @@
+"""Call the dues of a year, add members who joined later, and close campaigns."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
+from secretariat.features.dues.models import Campaign, Due, DueLine, Scale
+from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, CallTerms
+from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
+from secretariat.features.dues.queries.payments_and_credits import load_credits
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DueLineKind, Prorata
+from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
+from secretariat.features.dues.service.payments import apply_credit
+from secretariat.features.mail.models import Mailing, Message
+
+_CHUNK_SIZE = 5_000
+
+
+class YearAlreadyCalledError(UserError):
+    """The dues of the year were called already."""
+
+
+class YearClosedError(UserError):
+    """Raised when changing the calls of a closed campaign."""
+
+
+class NobodyToCallError(UserError):
+    """No member is left to call."""
+
+
+class ConcurrentRemindersError(UserError):
+    """Raised when other reminders were written after these were prepared, so members could get two."""
+
+
+class CampaignActions(BaseService):
+    """Create, extend and close dues campaigns."""
+
+    refresh_campaign_detail = query_method(queries.refresh_campaign_detail)
+
+    def campaign_detail(self, year: int | None = None, on: date | None = None) -> CampaignDetail:
+        """Load the campaign of a year (default: the latest) as of a date (default: today)."""
+        with self._store.read() as unit:
+            return queries.load_campaign_detail(unit.session, year, on or self._today(unit))
+
+    def campaign_draft(self, year: int | None = None) -> CampaignDraft:
+        """Return the default dates and scale for a new campaign, by default of the year after the latest.
+
+        Without ``year``, raises ``YearAlreadyCalledError`` if the latest campaign has not started yet.
+        """
+        with self._store.read() as unit:
+            session = unit.session
+            campaigns = queries.load_campaign_rows(session)
+            scales = queries.load_scale_rows(session)
+            kind, month = session.execute(select(Association.year_kind, Association.year_start_month)).first() or (
+                MembershipYearKind.CIVIL,
+                1,
+            )
+            now = self._today(unit)
+            if year is None and campaigns and campaigns[0].starts_on > now:
+                raise _build_already_called_error(campaigns[0].label)
+            if year is not None:
+                day = date(year, 12, 31)
+            else:
+                day = campaigns[0].ends_on + timedelta(days=1) if campaigns else now
+            period = compute_membership_period(kind, month, day)
+            in_force = (row for row in scales if row.effective_on <= period.starts_on)
+            scale = next(in_force, scales[-1] if scales else None)
+            due_on = add_months(period.starts_on, 2) - timedelta(days=1)
+            return copy_fields(
+                CampaignDraft,
+                period,
+                called_on=now,
+                due_on=max(due_on, now + MIN_PAYMENT_TERM),
+                scale_id=scale.id if scale else None,
+                prorata=scale.prorata if scale else Prorata.NONE,
+                scales=scales,
+                currency=load_currency(session).code,
+            )
+
+    def preview_campaign(self, command: CallDues) -> CampaignPreview:
+        """Compute the totals that a campaign would call and the members left out, without saving."""
+        with self._store.read() as unit:
+            return queries.plan_calls(unit.session, _build_terms(command)).build_preview()
+
+    def preview_missing_dues(self, command: CallMissingDues) -> CampaignPreview:
+        """Compute the dues of the members that an existing campaign has not called yet, without saving."""
+        with self._store.read() as unit:
+            terms = build_late_call_terms(unit.get(Campaign, command.campaign_id), command)
+            return queries.plan_calls(unit.session, terms).build_preview()
+
+    def call_dues(self, command: CallDues, progress: Progress | None = None) -> int:
+        """Create a campaign and the year's dues of all active members; return the campaign id.
+
+        Honorary members and those with a zero amount get no due; :meth:`preview_campaign` lists the members who cannot
+        be called. Raises ``YearAlreadyCalledError`` or ``NobodyToCallError``.
+        """
+        with self._store.write(N_("Dues {year} called"), year=command.label or str(command.year)) as unit:
+            if unit.session.scalar(select(Campaign.id).where(Campaign.year == command.year)) is not None:
+                raise _build_already_called_error(str(command.year))
+            unit.get(Scale, command.scale_id)
+            plan = queries.plan_calls(unit.session, _build_terms(command))
+            campaign = unit.save(Campaign, None, command)
+            insert_planned_dues(unit, campaign, plan, command.called_on, progress)
+            return campaign.id
+
+    def call_missing_dues(self, command: CallMissingDues, progress: Progress | None = None) -> int:
+        """Create dues for the members that a campaign has not called yet, and return their number.
+
+        Raises ``YearClosedError`` or ``NobodyToCallError``.
+        """
+        with self._store.write(N_("Dues called")) as unit:
+            campaign = _load_open_campaign(unit, command.campaign_id)
+            plan = queries.plan_calls(unit.session, build_late_call_terms(campaign, command))
+            unit.label(
+                N_("Dues {year} called from one more member")
+                if len(plan.dues) == 1
+                else N_("Dues {year} called from {count} more members"),
+                year=campaign.label or str(campaign.year),
+                count=len(plan.dues),
+            )
+            insert_planned_dues(unit, campaign, plan, command.called_on, progress)
+            return len(plan.dues)
+
+    def mark_calls_sent(self, command: MarkCallsSent) -> None:
+        """Mark a campaign's calls as sent; it can then only be corrected due by due, not undone."""
+        with self._store.write(N_("Calls sent")) as unit:
+            campaign = unit.load(Campaign, command.id, command.version)
+            unit.label(N_("Calls of {year} marked as sent"), year=campaign.label or str(campaign.year))
+            campaign.sent_on = command.sent_on
+
+    def close_campaign(self, command: CloseCampaign) -> None:
+        """Close a dues campaign. Raises ``YearClosedError`` if it is already closed."""
+        with self._store.write(N_("Year closed")) as unit:
+            campaign = unit.load(Campaign, command.id, command.version)
+            _check_open(campaign)
+            unit.label(N_("Year {year} closed"), year=campaign.label or str(campaign.year))
+            campaign.closed_on = self._today(unit)
+
+
+def insert_planned_dues(
+    unit: WriteUnit, campaign: Campaign, plan: CallPlan, called_on: date, progress: Progress | None = None
+) -> list[int]:
+    """Insert the planned dues with new references, apply existing credit to them, and return their ids."""
+    if not plan.dues:
+        raise NobodyToCallError(N_("There is no member to call: check the scale and the headcounts."))
+    series = f"COT-{campaign.year}"
+    first = unit.take_number(series)
+    unit.reserve_numbers(series, first + len(plan.dues) - 1)
+    shared = {"campaign_id": campaign.id, "called_on": called_on}
+    ids: list[int] = []
+    for start in range(0, len(plan.dues), _CHUNK_SIZE):
+        if progress is not None:
+            progress.update(start, len(plan.dues))
+        block = enumerate(plan.dues[start : start + _CHUNK_SIZE], start=first + start)
+        ids += unit.insert_rows(
+            Due, [Due.column_values(due) | shared | {"reference": f"{series}-{number:04d}"} for number, due in block]
+        )
+    on = min(called_on, unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date())  # a call may be dated ahead
+    unit.insert_rows(
+        DueLine,
+        [
+            {
+                "due_id": id_,
+                "kind": DueLineKind.REDUCTION,
+                "amount": -due.taken_off,
+                "reason": due.reduction,
+                "noted_on": on,
+            }
+            for due, id_ in zip(plan.dues, ids, strict=True)
+            if due.reduction
+        ],
+    )
+    _apply_existing_credit(unit, dict(zip((due.party_id for due in plan.dues), ids, strict=True)), plan, on)
+    if progress is not None:
+        progress.update(len(ids), len(ids))
+    return ids
+
+
+def check_no_concurrent_reminders(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Raise ``ConcurrentRemindersError`` if other reminders were queued since ``stamp`` was read."""
+    if mailing.kind in (REMINDER, NOTICE) and load_reminders_stamp(unit.session, mailing.id) != stamp:
+        raise ConcurrentRemindersError(
+            N_("Somebody else wrote reminders meanwhile. Look again at who is left out now, then send yours.")
+        )
+
+
+def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
+    """Update a campaign after some of its calls for dues were sent.
+
+    The campaign can no longer be undone, and is marked as sent once every debtor has been sent a call.
+    """
+    if mailing.kind != CALL or (campaign := unit.session.get(Campaign, mailing.about_id)) is None:
+        return
+    messages = (
+        select(Message.party_id, Message.sent_on)
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        .where(Mailing.kind == CALL, Mailing.about_id == campaign.id)
+    )
+    sent_dates = {party_id: sent_on for party_id, sent_on in unit.session.execute(messages) if sent_on is not None}
+    ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
+    debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
+    if not sent_dates:
+        return
+    unit.touch(campaign)
+    if campaign.sent_on is None and sent_dates.keys() >= set(unit.session.scalars(debtor_ids)):
+        campaign.sent_on = max(sent_dates.values())
+
+
+def _build_already_called_error(year: str) -> YearAlreadyCalledError:
+    message = N_("The dues of {year} were called already: call the members who are missing instead.")
+    return YearAlreadyCalledError(message, year=year)
+
+
+def _apply_existing_credit(unit: WriteUnit, due_ids: dict[int, int], plan: CallPlan, on: date) -> None:
+    """Allocate members' advance payments to their newly called dues."""
+    owed = {due.party_id: due.owed for due in plan.dues}
+    for party_id, credits in load_credits(unit.session).items():
+        if party_id in owed:
+            apply_credit(unit, credits, due_ids[party_id], owed[party_id], on)
+
+
+def _build_terms(command: CallDues) -> CallTerms:
+    return copy_fields(CallTerms, command)
+
+
+def build_late_call_terms(campaign: Campaign, command: CallMissingDues) -> CallTerms:
+    """Build the terms for calling dues from members added to an existing campaign."""
+    return copy_fields(CallTerms, campaign, called_on=command.called_on, due_on=command.due_on, campaign_id=campaign.id)
+
+
+def _load_open_campaign(unit: WriteUnit, campaign_id: int) -> Campaign:
+    campaign = unit.load(Campaign, campaign_id)
+    _check_open(campaign)
+    return campaign
+
+
+def _check_open(campaign: Campaign) -> None:
+    if campaign.closed_on is not None:
+        raise YearClosedError(
+            N_("The year {year} is closed: nothing is called for it any more."),
+            year=campaign.label or str(campaign.year),
+        )

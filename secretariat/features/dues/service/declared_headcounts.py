@@ -1,0 +1,157 @@
+"""Record the headcounts declared by members and correct their dues accordingly."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+from pathlib import Path
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.dues.models import Due, DueLine, Instalment
+from secretariat.features.dues.queries.balance_sql import LATEST, load_instalment_plans
+from secretariat.features.dues.queries.declared_headcounts import (
+    load_bracket_changes,
+    load_headcount_detail,
+    load_headcount_tally,
+)
+from secretariat.features.dues.rows.declared_headcounts import (
+    DueHeadcountRow,
+    HeadcountAnswers,
+    HeadcountDetail,
+    HeadcountTally,
+)
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, DueLineKind
+from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
+from secretariat.features.dues.service.campaigns import YearClosedError
+from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit
+from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
+from secretariat.features.members.models import Headcount, Party
+from secretariat.features.members.mutations.edit_member import set_headcount
+
+
+class CallsChangedError(UserError):
+    """Raised when the previewed corrections are out of date."""
+
+
+class HeadcountActions(BaseService):
+    """Record headcounts and correct calls, always for the latest campaign."""
+
+    def headcount_detail(self) -> HeadcountDetail:
+        """Load the declared headcounts and their effect on each due of the latest campaign."""
+        with self._store.read() as unit:
+            return load_headcount_detail(
+                unit.session, next(iter(queries.load_campaign_rows(unit.session)), None), self._today(unit)
+            )
+
+    def headcount_tally(self) -> HeadcountTally:
+        """Count the headcounts requested, those missing, and the dues to correct in the latest campaign."""
+        with self._store.read() as unit:
+            campaigns = queries.load_campaign_rows(unit.session)
+            return (
+                load_headcount_tally(unit.session, campaigns[0], self._today(unit)) if campaigns else HeadcountTally()
+            )
+
+    def read_headcount_file(self, source: Path, progress: Progress | None = None) -> HeadcountAnswers:
+        """Read members' headcounts from a spreadsheet, without saving them.
+
+        Fails if the file is unreadable; raises ``NoHeadcountsError`` if it has no headcounts.
+        """
+        from secretariat.features.dues.importing.headcount_spreadsheet import parse_headcount_answers
+        from secretariat.formats.sandboxed_readers import open_table
+
+        table = open_table(source, progress=progress)
+        with self._store.read() as unit:
+            return parse_headcount_answers(table, queries.load_payer_rows(unit.session))
+
+    def record_headcounts(self, command: RecordHeadcounts) -> None:
+        """Record headcounts at the campaign's reference date, without changing any due.
+
+        Today is used instead if a later headcount exists or the year is over. Fails if a party no longer exists.
+        """
+        with self._store.write(HEADCOUNTS_RECORDED, count=len(command.counts)) as unit:
+            today = reference_date = self._today(unit)
+            campaign = next(iter(queries.load_campaign_rows(unit.session)), None)
+            if campaign is not None and campaign.is_open and today <= campaign.ends_on:
+                reference_date = min(get_headcount_date(campaign.starts_on, campaign.called_on), today)
+            later = set(unit.session.scalars(select(Headcount.party_id).where(Headcount.counted_on > reference_date)))
+            for party_id, count in command.counts.items():
+                party = unit.get(Party, party_id)
+                if len(command.counts) == 1:
+                    unit.label(HEADCOUNT_RECORDED, name=party.name, count=count)
+                set_headcount(unit, party_id, count, today if party_id in later else reference_date)
+
+    def correct_calls(self, command: AdjustDuesToHeadcounts) -> None:
+        """Move dues to the bracket of the declared headcount from today on, all or none.
+
+        Dues keep their references. A supplement gets its own 30-day term; an overpayment becomes the payer's credit.
+        Raises ``YearClosedError``, or ``CallsChangedError`` if a change differs from the preview.
+        """
+        with self._store.write(N_("Calls corrected")) as unit:
+            session, today = unit.session, self._today(unit)
+            session.execute(select(Due.id).where(Due.id.in_(command.changes)).with_for_update())
+            campaigns = queries.load_campaign_rows(session)
+            detail = load_bracket_changes(session, campaigns[0], today) if campaigns else None
+            if detail is not None and not detail.is_open:
+                raise YearClosedError(
+                    N_("The year {year} is over: its calls are no longer corrected."), year=campaigns[0].label
+                )
+            candidates = detail.rows if detail else ()
+            rows = [
+                row for row in candidates if row.due_id in command.changes and row.outcome in INDIVIDUALLY_CORRECTABLE
+            ]
+            if detail is None or not rows or {row.due_id: row.change for row in rows} != dict(command.changes):
+                raise CallsChangedError(N_("These calls changed meanwhile: look at the list again, then correct them."))
+            for row in rows:
+                _correct_due(unit, row, detail, today)
+            amount = format_signed_money(sum((row.change for row in rows), ZERO), detail.currency)
+            if len(rows) == 1:
+                unit.label(N_("Call of {name} corrected, {amount}"), name=rows[0].name, amount=amount)
+            else:
+                unit.label(N_("{count} calls corrected, {amount}"), count=len(rows), amount=amount)
+
+
+def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, on: date) -> None:
+    due, basis = unit.get(Due, row.due_id), row.basis
+    assert basis is not None
+    reason = _("Headcount of {declared} instead of {known}", declared=row.declared, known=due.headcount)
+    former = due.headcount
+    if former is None:  # the bracket was inferred from the price paid
+        reason = _("Headcount of {declared}", declared=row.declared)
+        former = next(line.from_headcount for line in detail.lines[row.category_id] if line.bracket == due.bracket)
+    kind = DueLineKind.COMPLEMENT if row.change > 0 else DueLineKind.REDUCTION
+    for line_kind, amount in ((kind, row.change - row.tax), (DueLineKind.VAT, row.tax)):
+        if amount:
+            unit.add(
+                DueLine(
+                    due_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, former_headcount=former
+                )
+            )
+    due.headcount, due.bracket, due.full_amount = row.declared, row.bracket, row.full_amount
+    balance = basis.called - basis.paid
+    if row.change > 0:
+        _schedule_supplement(unit, due, balance, row.change, on, is_paying=bool(basis.paid))
+        cover_increase_with_credit(unit, due, row.change, on)
+    elif balance + row.change < 0:
+        keep_as_credit(unit, due, -(balance + row.change), on)
+
+
+def _schedule_supplement(
+    unit: WriteUnit, due: Due, balance: Decimal, supplement: Decimal, on: date, *, is_paying: bool
+) -> None:
+    """Give a supplement its own due date, so that a member who paid or pays by instalments is not late."""
+    agreed, term = load_instalment_plans(unit.session, LATEST, Due.id == due.id).get(due.id, ()), on + MIN_PAYMENT_TERM
+    if agreed:
+        parts = [(max(term, agreed[-1].due_on + timedelta(days=1)), supplement)]
+    else:
+        parts = [(due.due_on, balance), (term, supplement)] if is_paying and due.due_on < term else []
+    for due_on, amount in parts:
+        if amount:
+            unit.add(Instalment(due_id=due.id, due_on=due_on, amount=amount, agreed_on=on))

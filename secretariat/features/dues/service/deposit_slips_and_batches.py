@@ -1,0 +1,308 @@
+"""Manage payment batches and cheque deposit slips, which are numbered without gaps and never deleted (COT-13)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import date
+from itertools import chain
+from typing import Any
+
+from sqlalchemy import Subquery, select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.db.store import Store
+from secretariat.db.undo import UndoLog
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_association_detail
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
+from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment
+from secretariat.features.dues.queries import deposit_slips_and_batches
+from secretariat.features.dues.queries.balance_sql import is_allocation_held
+from secretariat.features.dues.queries.preload_open_dues_for_payment_entry import (
+    load_payer_accounts,
+    load_payer_and_debtor_ids,
+)
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import PaymentRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    DepositSlipRow,
+    PayerAccount,
+    PaymentBatchDetail,
+    UndepositedCheques,
+)
+from secretariat.features.dues.rules import ZERO, PaymentReversal
+from secretariat.features.dues.service.duplicate_payments import get_payer_name
+from secretariat.features.dues.service.payments import (
+    NoFundsAvailableError,
+    PaymentActions,
+    check_payment_editable,
+    reallocate,
+    reverse_payment,
+)
+from secretariat.pdf.atomic_file_output import Target
+
+_COUNTER = "dues.undo_slip"
+
+
+class DepositSlipFinalError(UserError):
+    """Raised when a deposit slip is already cancelled or has been processed by the bank."""
+
+
+class DepositSlipActions(PaymentActions):
+    """Manage payment batches and deposit slips.
+
+    ``matches`` builds a subquery of the deposit slip, payment and refund ids matched with bank lines.
+    """
+
+    def __init__(self, store: Store, matches: Callable[[], Subquery]) -> None:
+        super().__init__(store)
+        self._matches = matches
+
+    def register_counters(self, log: UndoLog) -> None:
+        """Register the undo handler that cancels a deposit slip and keeps its number."""
+        super().register_counters(log)
+        log.register(_COUNTER, self._cancel_deposit_slip)
+
+    def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
+        """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""
+        with self._store.read() as unit:
+            waiting = unit.session.scalars(
+                select(Payment.id).where(
+                    deposit_slips_and_batches.is_awaiting_deposit(self._matches(), self._today(unit))
+                )
+            )
+            return queries.load_payment_rows(unit.session, since, ids, set(waiting))
+
+    def payer_accounts(self, without: int | None = None) -> dict[int, PayerAccount]:
+        """Load members' open dues and payment habits by party id, ignoring the payment id ``without``."""
+        with self._store.read() as unit:
+            return load_payer_accounts(unit.session, self._today(unit), without=without)
+
+    def reload_payer_accounts(self, payment_ids: Collection[int], due_ids: Collection[int]) -> dict[int, PayerAccount]:
+        """Load the open dues and payment habits of the parties affected by changed payments and dues."""
+        with self._store.read() as unit:
+            return load_payer_accounts(
+                unit.session, self._today(unit), load_payer_and_debtor_ids(unit.session, payment_ids, due_ids)
+            )
+
+    def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:
+        """Load the batch entry data for those given payments that are neither cancelled nor deposited."""
+        with self._store.read() as unit:
+            return deposit_slips_and_batches.load_payment_batch_detail(
+                unit.session, self._matches(), self._today(unit), payment_ids
+            )
+
+    def undeposited_cheques(self) -> UndepositedCheques:
+        """Load the cheques that can be deposited today."""
+        with self._store.read() as unit:
+            return deposit_slips_and_batches.load_undeposited_cheques(unit.session, self._matches(), self._today(unit))
+
+    def deposit_slips(self) -> tuple[DepositSlipRow, ...]:
+        """Load all deposit slips, including cancelled ones, latest first."""
+        with self._store.read() as unit:
+            return deposit_slips_and_batches.load_deposit_slip_rows(unit.session, self._matches())
+
+    def write_deposit_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
+        """Write both copies of a deposit slip as a PDF and return the page count.
+
+        Raises ``DepositSlipFinalError`` for a cancelled slip, or ``PdfWriteError``.
+        """
+        from secretariat.features.dues.documents.deposit_slip_pdf import write_deposit_slip
+        from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
+
+        with self._store.read() as unit:
+            _check_not_cancelled(unit.get(DepositSlip, slip_id))
+            (deposit_slip,) = deposit_slips_and_batches.load_deposit_slip_rows(
+                unit.session, self._matches(), DepositSlip.id == slip_id
+            )
+            lines = deposit_slips_and_batches.load_batch_lines(
+                unit.session, self._today(unit), Payment.slip_id == slip_id
+            )
+            document = build_deposit_slip_document(load_association_detail(unit.session), logo, deposit_slip, lines)
+        return write_deposit_slip(target, document)
+
+    def correct_payment(self, command: CorrectPayment) -> int:
+        """Overwrite a mistyped payment, keeping its number and position, and return its id.
+
+        Raises like :meth:`record_payment`, and ``PaymentNotEditableError`` once it is deposited.
+        """
+        with self._store.write(N_("Payment corrected")) as unit:
+            payment = self._lock_editable_payment(unit, command.id, command.version)
+            queries.check_not_refunded(unit.session, [payment.id])
+            for allocation in _load_allocations(unit, payment):
+                unit.delete(allocation)
+                if allocation.due_id is not None:
+                    unit.touch(unit.get(Due, allocation.due_id))
+            self._save_payment(unit, command.payment, payment)
+            unit.touch(payment)
+            unit.label(N_("Payment of {name} corrected"), name=get_payer_name(unit, payment))
+            return payment.id
+
+    def withdraw_payment(self, payment_id: int) -> None:
+        """Cancel a payment entered by mistake; it keeps its number but counts on no date.
+
+        Raises ``PaymentNotEditableError``.
+        """
+        with self._store.write(N_("Payment cancelled")) as unit:
+            payment = self._lock_editable_payment(unit, payment_id)
+            unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
+            reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+
+    def create_deposit_slip(self, payment_ids: Collection[int]) -> DepositSlipRow:
+        """Put cheques on a new deposit slip dated today, all or none; held cheques now count as received.
+
+        Raises ``NoFundsAvailableError`` if there is no cheque or one cannot be deposited today, or
+        ``PaymentNotEditableError``.
+        """
+        with self._store.write(N_("Slip made")) as unit:
+            if not payment_ids:
+                raise NoFundsAvailableError(N_("No cheque waits for a slip."))
+            today = self._today(unit)
+            cheques = self._deposit_cheques(unit, payment_ids, today)
+            deposit_slip = unit.add(
+                DepositSlip(
+                    number=deposit_slips_and_batches.format_deposit_slip_number(
+                        today, unit.take_number(deposit_slips_and_batches.format_deposit_slip_prefix(today))
+                    ),
+                    deposited_on=today,
+                    account=load_association_detail(unit.session).iban,
+                    cheque_count=len(cheques),
+                    total=sum((cheque.amount for cheque in cheques), ZERO),
+                )
+            )
+            for cheque in cheques:
+                cheque.slip_id = deposit_slip.id
+            total = format_money(deposit_slip.total, load_currency(unit.session))
+            unit.label(N_("Slip {number} of {total} made"), number=deposit_slip.number, total=total)
+            unit.set_undo_handler(_COUNTER, id=deposit_slip.id)
+            return deposit_slips_and_batches.load_deposit_slip_rows(
+                unit.session, self._matches(), DepositSlip.id == deposit_slip.id
+            )[0]
+
+    def undo_deposit_slip(self, slip_id: int) -> None:
+        """Cancel a deposit slip, keeping its number, so that its cheques await deposit again.
+
+        Raises ``DepositSlipFinalError``.
+        """
+        with self._store.write(N_("Slip undone")) as unit:
+            unit.label(N_("Slip {number} undone"), number=unit.get(DepositSlip, slip_id).number)
+            self._cancel_deposit_slip(unit, {"id": slip_id})
+
+    def mark_cheque_deposited(self, command: RecordChequeDeposit) -> None:
+        """Record that a cheque was deposited without a slip; a held cheque counts as received from then on.
+
+        Raises ``ValidationError`` for an impossible date, and otherwise like :meth:`create_deposit_slip`.
+        """
+        with self._store.write(N_("Cheque brought to the bank")) as unit:
+            payment = unit.load(Payment, command.id, command.version)
+            unit.label(N_("Cheque {number} brought to the bank"), number=payment.cheque_number or payment.number)
+            first = payment.deposit_from
+            if first is not None and not first <= command.banked_on <= self._today(unit):
+                error = UserError(
+                    N_("This cheque goes to the bank from {date} on: type a day from then until today."),
+                    date=format_short_date(first),
+                )
+                raise ValidationError({"banked_on": error})
+            self._deposit_cheques(unit, (payment.id,), command.banked_on)[0].deposit_from = None
+
+    def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
+        """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
+        with self._store.write(N_("Cheques noted as at the bank already")) as unit:
+            for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
+                cheque.deposit_from = None
+
+    def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
+        """Lock and load a payment, checking that it is neither cancelled nor deposited."""
+        query = select(Payment).where(Payment.id == payment_id).with_for_update()
+        unit.session.execute(query.execution_options(populate_existing=True)).all()
+        payment = unit.load(Payment, payment_id, version)
+        is_matched = unit.session.scalar(
+            select(~deposit_slips_and_batches.is_undeposited(self._matches())).where(Payment.id == payment_id)
+        )
+        check_payment_editable(unit, payment, is_matched=bool(is_matched))
+        return payment
+
+    def _deposit_cheques(self, unit: WriteUnit, payment_ids: Collection[int], on: date) -> list[Payment]:
+        """Check and return the cheques deposited on a date, activating the allocations of held ones.
+
+        Any part that their dues no longer need becomes credit.
+        """
+        cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
+        for cheque in cheques:
+            if cheque.deposit_from is None:
+                raise NoFundsAvailableError(N_("The payment {number} is no cheque that waits."), number=cheque.number)
+            if cheque.deposit_from > on:
+                raise NoFundsAvailableError(
+                    N_("The cheque of {name} is kept until {date}."),
+                    name=get_payer_name(unit, cheque),
+                    date=format_short_date(cheque.deposit_from),
+                )
+        query = (
+            select(Allocation)
+            .where(Allocation.payment_id.in_(payment_ids), is_allocation_held())
+            .order_by(Allocation.id)
+        )
+        held = unit.session.scalars(query).all()
+        due_ids = [allocation.due_id for allocation in held if allocation.due_id is not None]
+        unit.session.execute(select(Due.id).where(Due.id.in_(due_ids)).with_for_update())
+        balances = {
+            charge.id: charge.balance
+            for charge in chain(*queries.load_open_charges(unit.session, (), due_ids).values())
+        }
+        for allocation in held:
+            allocation.begins_on = on
+            if allocation.due_id is not None:
+                unit.touch(unit.get(Due, allocation.due_id))
+                balance = balances.get(allocation.due_id, ZERO)
+                balances[allocation.due_id] = max(balance - allocation.amount, ZERO)
+                if balance < allocation.amount:
+                    reallocate(unit, allocation, {allocation.due_id: balance} if balance else {}, on)
+        return cheques
+
+    def _cancel_deposit_slip(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
+        unit.session.execute(select(DepositSlip.id).where(DepositSlip.id == values["id"]).with_for_update())
+        deposit_slip = unit.get(DepositSlip, values["id"])
+        unit.session.refresh(deposit_slip)
+        _check_not_cancelled(deposit_slip)
+        if deposit_slips_and_batches.load_deposit_slip_rows(
+            unit.session, self._matches(), DepositSlip.id == deposit_slip.id
+        )[0].is_matched:
+            raise DepositSlipFinalError(
+                N_("The bank has credited the slip {number}: it is no longer undone."), number=deposit_slip.number
+            )
+        bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
+        if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
+            raise DepositSlipFinalError(
+                N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
+                name=get_payer_name(unit, unpaid),
+                number=deposit_slip.number,
+            )
+        deposit_slip.cancelled_on = self._today(unit)
+        for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
+            cheque.slip_id = None
+            if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
+                _hold_cheque_again(unit, cheque)
+
+
+def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
+    """Return a cheque to the held state, as if it had never been deposited."""
+    queries.check_not_refunded(unit.session, [cheque.id])
+    for allocation in _load_allocations(unit, cheque):
+        if allocation.ends_on is None:
+            allocation.begins_on = None
+        elif allocation.begins_on is not None:
+            allocation.ends_on = allocation.begins_on
+        if allocation.due_id is not None:
+            unit.touch(unit.get(Due, allocation.due_id))
+
+
+def _load_allocations(unit: WriteUnit, payment: Payment) -> Sequence[Allocation]:
+    return unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all()
+
+
+def _check_not_cancelled(deposit_slip: DepositSlip) -> None:
+    if deposit_slip.cancelled_on is not None:
+        raise DepositSlipFinalError(N_("The slip {number} was undone."), number=deposit_slip.number)

@@ -1,0 +1,440 @@
+"""Prepare dues letters from one consistent read, for the mail composer or the command line."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.progress import Progress
+from secretariat.db.statement_cache import find_record_by
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.dues import queries
+from secretariat.features.dues.documents.invoices import InvoiceLetters
+from secretariat.features.dues.documents.receipts_and_certificates import DuesCertificateLetters, ReceiptLetters
+from secretariat.features.dues.documents.request_and_reminder_letters import (
+    CorrectionLetters,
+    DuesCallLetters,
+    FormalNoticeLetters,
+    HeadcountRequestLetters,
+    ReminderLetters,
+)
+from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Payment
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
+from secretariat.features.dues.queries.letter_recipients_and_staleness import (
+    PendingBankPaymentsLoader,
+    find_acknowledged_payers,
+    load_debtors,
+    load_payers,
+    load_payment_request_ids,
+    load_reminder_schedule,
+    load_reminders_stamp,
+)
+from secretariat.features.dues.queries.payments_and_credits import load_credits
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
+from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rules import ZERO, DuesStatus
+from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
+from secretariat.features.dues.text.letter_template_types import (
+    CERTIFICATE,
+    DUES_CALL,
+    DUES_CORRECTION,
+    DUES_CREDIT_NOTE,
+    DUES_INVOICE,
+    DUES_REMINDER,
+    FORMAL_NOTICE,
+    HEADCOUNT_REQUEST,
+    RECEIPT,
+)
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.queries import load_messages_by_document, load_personal_document, load_previous_messages
+from secretariat.features.mail.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
+from secretariat.features.mail.rules import UNDELIVERED_STATES
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.service.optional_attachment_builders import build_previous_documents_enclosure
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.rows import MemberAddressee
+
+
+class DuesLettersService(LetterServiceBase):
+    """Load the data and recipients of each kind of dues letter, with the reasons for exclusions.
+
+    Callbacks supply data from packages that dues may not import: ``next_vote`` finds the next meeting at which only
+    paid-up members vote; ``with_call`` returns the enclosures of a call for a year and parties.
+    """
+
+    def __init__(
+        self,
+        store: Store,
+        *,
+        next_vote: Callable[[Session, date], date | None] = lambda _session, _on: None,
+        at_bank: PendingBankPaymentsLoader | None = None,
+        with_call: Callable[[Store, ReadUnit, int, Collection[int]], Iterable[Enclosure]] = lambda *_given: (),
+    ) -> None:
+        super().__init__(store)
+        self._next_vote, self._at_bank, self._with_call = next_vote, at_bank, with_call
+
+    def prepare_calls(self, year: int) -> DuesCallLetters:
+        """Prepare the letters calling a year's dues, with unpaid dues of earlier years.
+
+        Fails if that year has no campaign.
+        """
+        with self._store.read() as unit:
+            session, on = unit.session, self._today(unit)
+            campaign = find_record_by(session, Campaign.year, year)
+            if campaign is None:
+                raise NotFoundError(N_("The dues of {year} were not called yet: call them first."), year=str(year))
+            called = {due.party_id: due for due in queries.load_year_dues(session, year, on) if not due.is_cancelled}
+            earlier = [
+                due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
+            ]
+            recipients = load_debtors(session, on, (*earlier, *called.values()))
+
+            def get_exclusion(debtor: Debtor) -> Reason | None:
+                party_id = debtor.reader.party_id
+                return _find_call_exclusion(debtor, previous.get(party_id), called[party_id])
+
+            previous = load_previous_messages(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
+            return DuesCallLetters(
+                **self._load_letter_fields(
+                    unit,
+                    DUES_CALL,
+                    [debtor.reader for debtor in recipients],
+                    with_bank=True,
+                    annexes=self._with_call(self._store, unit, year, called),
+                ),
+                title=_("Call for {year} dues", year=campaign.label or str(year)),
+                about_table=Campaign.__tablename__,
+                about_id=campaign.id,
+                detail_title=_("Owes"),
+                debtors={debtor.reader.party_id: debtor for debtor in recipients},
+                addressees=_build_debtor_addressees(session, recipients, get_exclusion),
+                year=year,
+            )
+
+    def prepare_headcount_requests(self) -> HeadcountRequestLetters:
+        """Prepare letters to the members who declared no headcount for the latest campaign.
+
+        Members asked recently are excluded. Fails if there is no campaign.
+        """
+        with self._store.read() as unit:
+            session, on, campaign = unit.session, self._today(unit), _load_latest_campaign(unit.session)
+            rows, dues = (
+                load_headcount_detail(session, campaign, on).rows,
+                queries.load_year_dues(session, campaign.year, on),
+            )
+            unanswered_ids = {row.due_id for row in rows if row.outcome is HeadcountOutcome.SILENT}
+            recipients = load_debtors(session, on, (due for due in dues if due.id in unanswered_ids))
+            previous = load_previous_messages(session, HEADCOUNT_REQUEST.name, Campaign.__tablename__, campaign.id, on)
+            cutoff = on - load_reminder_schedule(session).every
+            recent = {key: row for key, row in previous.items() if (row.sent_on or on) > cutoff}
+            return HeadcountRequestLetters(
+                **self._load_letter_fields(
+                    unit, HEADCOUNT_REQUEST, [debtor.reader for debtor in recipients], attach_letter=False
+                ),
+                **_build_campaign_fields(campaign, recipients),
+                title=_("Ask for the headcounts of {year}", year=campaign.label),
+                addressees=tuple(
+                    build_addressee(debtor.reader, exclusion_reason=find_already_sent_reason(recent, debtor.reader))
+                    for debtor in recipients
+                ),
+            )
+
+    def prepare_corrections(self) -> CorrectionLetters:
+        """Prepare letters to the members whose latest dues were corrected for a new headcount.
+
+        Members already notified are excluded. Fails if there is no campaign.
+        """
+        with self._store.read() as unit:
+            session, on, campaign = unit.session, self._today(unit), _load_latest_campaign(unit.session)
+            corrected = Due.id.in_(select(DueLine.due_id).where(DueLine.former_headcount.is_not(None)))
+            dues = queries.load_due_rows(session, on, Due.campaign_id == campaign.id, corrected)
+            recipients = load_debtors(session, on, (due for due in dues if due.corrections and not due.is_cancelled))
+            previous = load_previous_messages(session, DUES_CORRECTION.name, Campaign.__tablename__, campaign.id, on)
+
+            def get_exclusion(debtor: Debtor) -> Reason | None:
+                message = previous.get(debtor.reader.party_id)
+                is_notified = message is not None and (message.sent_on or on) >= debtor.dues[0].corrections[-1].noted_on
+                return find_already_sent_reason(previous, debtor.reader) if is_notified else None
+
+            return CorrectionLetters(
+                **self._load_letter_fields(
+                    unit, DUES_CORRECTION, [debtor.reader for debtor in recipients], with_bank=True
+                ),
+                **_build_campaign_fields(campaign, recipients),
+                title=_("Corrected calls of {year}", year=campaign.label),
+                detail_title=_("Owes"),
+                addressees=_build_debtor_addressees(session, recipients, get_exclusion),
+                credits={
+                    id_: sum((credit.amount for credit in allocations), ZERO)
+                    for id_, allocations in load_credits(session).items()
+                },
+            )
+
+    def prepare_reminders(self, party_ids: Collection[int] = ()) -> ReminderLetters:
+        """Prepare payment reminders of the right level for the given members, or for all overdue members."""
+        with self._store.read() as unit:
+            return ReminderLetters(
+                **self._load_overdue_fields(unit, DUES_REMINDER, party_ids),
+                title=_("Remind late dues"),
+                called=_("Reminder of dues"),
+                versions_title=_("By delay"),
+                assembly=self._next_vote(unit.session, self._today(unit)),
+            )
+
+    def prepare_formal_notices(self, party_ids: Collection[int] = ()) -> FormalNoticeLetters:
+        """Prepare formal notices to pay for the given members, or for all overdue members.
+
+        Members who have not had all the reminders are excluded.
+        """
+        with self._store.read() as unit:
+            statutes = association_queries.load_statutes_on(unit.session, MeetingKind.BOARD, self._today(unit))
+            return FormalNoticeLetters(
+                **self._load_overdue_fields(unit, FORMAL_NOTICE, party_ids),
+                title=_("Give formal notice to pay"),
+                days_to_pay=statutes.days_to_pay,
+                article=statutes.articles.get("days_to_pay", ""),
+            )
+
+    def prepare_receipts(self, payment_ids: Collection[int], *, again: bool = False) -> ReceiptLetters:
+        """Prepare one receipt per member for the payments; unless ``again``, exclude those who have one."""
+        with self._store.read() as unit:
+            recipients = load_payers(unit.session, self._today(unit), payment_ids)
+            sent_dates = {} if again else find_acknowledged_payers(unit.session, RECEIPT.name, recipients)
+            return ReceiptLetters(
+                **self._load_letter_fields(unit, RECEIPT, [payer.reader for payer in recipients], with_card=True),
+                title=_("Receipts of payments"),
+                about_table=Payment.__tablename__,
+                about_id=next(iter(payment_ids)) if len(payment_ids) == 1 else None,
+                payers={payer.reader.party_id: payer for payer in recipients},
+                addressees=tuple(
+                    build_addressee(payer.reader, exclusion_reason=_find_repeat_exclusion(payer, sent_dates))
+                    for payer in recipients
+                ),
+            )
+
+    def prepare_certificates(
+        self, year: int, party_ids: Collection[int] = (), *, again: bool = False
+    ) -> DuesCertificateLetters:
+        """Prepare certificates of paid dues for a year, for the given members or all who paid something.
+
+        Members who already have one are excluded, unless ``again`` is set.
+        """
+        with self._store.read() as unit:
+            campaign_id = unit.session.scalar(select(Campaign.id).where(Campaign.year == year))
+            query = (
+                select(Allocation.payment_id).join(Due).where(Due.campaign_id == campaign_id, is_allocation_active())
+            )
+            if party_ids:
+                query = query.where(Due.party_id.in_(party_ids))
+            recipients = load_payers(
+                unit.session, self._today(unit), set(unit.session.scalars(query)), are_debtors=True
+            )
+            sent_dates = (
+                {} if again else find_acknowledged_payers(unit.session, CERTIFICATE.name, recipients, campaign_id)
+            )
+            return DuesCertificateLetters(
+                **self._load_letter_fields(unit, CERTIFICATE, [payer.reader for payer in recipients], with_card=True),
+                title=_("Certificates of membership and payment"),
+                about_table=Campaign.__tablename__,
+                about_id=campaign_id,
+                payers={payer.reader.party_id: payer for payer in recipients},
+                addressees=tuple(
+                    build_addressee(
+                        payer.reader,
+                        exclusion_reason=_find_unpaid_exclusion(payer, year)
+                        or _find_repeat_exclusion(payer, sent_dates),
+                    )
+                    for payer in recipients
+                ),
+                year=year,
+            )
+
+    def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
+        """Prepare the letters for invoices or credit notes, keeping the latest per member.
+
+        Fails if none of the ids exists.
+        """
+        with self._store.read() as unit:
+            session = unit.session
+            if not (rows := queries.load_invoice_rows(session, invoice_ids)):
+                raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+            last = rows[-1]
+            kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
+            by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
+            people = sorted(
+                load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party).values(),
+                key=lambda person: person.sort_key,
+            )
+            currency, on = load_currency(session), self._today(unit)
+            sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
+            previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
+            dues = queries.load_due_rows(session, on, Due.id.in_([row.due_id for row in by_party.values()]))
+
+            def to_addressee(reader: MemberAddressee) -> Addressee:
+                row = by_party[reader.party_id]
+                recipient = build_addressee(
+                    reader, format_money(row.total, currency), find_already_sent_reason(previous, reader)
+                )
+                return recipient if row.cancelled_by else replace(recipient, document_number=row.number)
+
+            return InvoiceLetters(
+                **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
+                title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
+                about_table=Campaign.__tablename__,
+                about_id=unit.get(Due, last.due_id).campaign_id,
+                detail_title=_("Total"),
+                invoices=by_party,
+                dues={due.party_id: due for due in dues},
+                addressees=tuple(map(to_addressee, people)),
+            )
+
+    def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
+        """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
+
+        ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Fails if the
+        invoice does not exist.
+        """
+        letters = self.prepare_invoices((invoice_id,))
+        ((party_id, invoice),) = letters.invoices.items()
+        if not (is_updated or invoice.cancelled_by):
+            with self._store.read() as unit:
+                message = load_messages_by_document(unit.session, (invoice.number,), self._today(unit)).get(
+                    invoice.number
+                )
+                sent = load_personal_document(unit.session, message.id) if message else None
+            if sent is not None:
+                with write_atomically(target) as file:
+                    file.write_bytes(sent.content)
+                return
+            if invoice.received is not None:
+                due_at_issue = replace(
+                    letters.dues[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
+                )
+                letters = replace(letters, dues={party_id: due_at_issue})
+        letters.write_pages(target, letters.addressees, (), progress)
+
+    def _load_overdue_fields(self, unit: ReadUnit, kind: TemplateType, party_ids: Collection[int]) -> dict[str, Any]:
+        """Load the constructor arguments shared by reminders and formal notices."""
+        session, on = unit.session, self._today(unit)
+        late = [
+            due.limit_to_overdue()
+            for due in queries.load_unpaid_dues(session, on)
+            if due.overdue and (not party_ids or due.party_id in party_ids)
+        ]
+        recipients = load_debtors(session, on, late, self._at_bank)
+        is_notice = kind is FORMAL_NOTICE
+
+        def get_exclusion(debtor: Debtor) -> Reason | None:
+            hold = debtor.find_hold(on, is_notice=is_notice)
+            return hold.reason if hold else None
+
+        enclosures = (
+            ()
+            if is_notice
+            else build_previous_documents_enclosure(
+                self._store, _("Call or invoice"), load_payment_request_ids(session, recipients)
+            )
+        )
+        return {
+            **self._load_letter_fields(
+                unit, kind, [debtor.reader for debtor in recipients], with_bank=not is_notice, annexes=enclosures
+            ),
+            "stamp": load_reminders_stamp(session),
+            "subtitle": _format_unsent_calls_warning(session, late)
+            or _("Every year, until {date}", date=format_date(on)),
+            "detail_title": _("Owes"),
+            "debtors": {debtor.reader.party_id: debtor for debtor in recipients},
+            "addressees": _build_debtor_addressees(session, recipients, get_exclusion, is_registered=is_notice),
+        }
+
+
+def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> str:
+    """Return a warning if the latest dues are overdue but no call was written in this program.
+
+    The calls may have been sent by other means.
+    """
+    last = next(iter(queries.load_campaign_rows(session)), None)
+    if last is None or last.sent_on is not None or all(due.year != last.year for due in late):
+        return ""
+    mailings = select(Mailing.id).filter_by(kind=DUES_CALL.name, about_id=last.id).limit(1)
+    warning = _("No call for {year} was written here: if they got none, write the calls first.", year=last.label)
+    return warning if session.scalar(mailings) is None else ""
+
+
+def _load_latest_campaign(session: Session) -> CampaignRow:
+    if not (campaigns := queries.load_campaign_rows(session)):
+        raise NotFoundError(N_("No dues called yet"))
+    return campaigns[0]
+
+
+def _build_campaign_fields(campaign: CampaignRow, people: Iterable[Debtor]) -> dict[str, Any]:
+    """Build the constructor arguments shared by the letters about one campaign."""
+    return {
+        "about_table": Campaign.__tablename__,
+        "about_id": campaign.id,
+        "year": campaign.year,
+        "debtors": {debtor.reader.party_id: debtor for debtor in people},
+    }
+
+
+def _build_debtor_addressees(
+    session: Session,
+    people: Iterable[Debtor],
+    get_exclusion: Callable[[Debtor], Reason | None],
+    *,
+    is_registered: bool = False,
+) -> tuple[Addressee, ...]:
+    """Build an addressee for each debtor, with the amount owed and any reason for exclusion."""
+    currency = load_currency(session)
+    return tuple(
+        build_addressee(
+            debtor.reader, format_money(debtor.owed, currency), get_exclusion(debtor), is_registered=is_registered
+        )
+        for debtor in people
+    )
+
+
+def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRow) -> Reason | None:
+    """Return the reason not to send a member the call for a due, or None."""
+    if not due.balance:
+        return N_("nothing is left to pay"), {}
+    if debtor.left_on is not None:
+        return N_("left the association on {date}"), {"date": format_date(debtor.left_on)}
+    if previous is not None and previous.state not in UNDELIVERED_STATES:
+        if previous.sent_on is None:
+            return N_("a call is still to leave"), {}
+        return N_("was sent the call on {date}"), {"date": format_date(previous.sent_on)}
+    if due.standing is DuesStatus.LATE:
+        return N_("late since {date}: send a reminder instead"), {"date": format_date(due.due_on)}
+    return None
+
+
+def _find_repeat_exclusion(payer: Payer, sent_dates: Mapping[int, date | None]) -> Reason | None:
+    """Return a reason for exclusion if the payer already has the same letter, else None."""
+    if payer.reader.party_id not in sent_dates:
+        return None
+    sent_on = sent_dates[payer.reader.party_id]
+    if sent_on is None:
+        return N_("the same letter is still to leave"), {}
+    return N_("was sent the same letter on {date}"), {"date": format_date(sent_on)}
+
+
+def _find_unpaid_exclusion(payer: Payer, year: int) -> Reason | None:
+    owes = any(due.balance for due in payer.dues if due.year == year)
+    return (N_("the {year} dues are not paid in full"), {"year": str(year)}) if owes else None

@@ -1,0 +1,383 @@
+"""Record payments, allocate them to dues, and cancel them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from itertools import chain
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import Currency, check_amount
+from secretariat.core.progress import Progress
+from secretariat.db.undo import NothingToUndoError, UndoLog
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import AllocatePaymentCredit, CancelPayment, RecordPayment
+from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.queries.payments_and_credits import load_credits
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows import PaymentDraft
+from secretariat.features.dues.rules import (
+    ZERO,
+    Charge,
+    OverAllocationError,
+    PaymentMethod,
+    PaymentReversal,
+    PaymentSplit,
+    apply_allocations,
+    split_payment,
+)
+from secretariat.features.dues.service.duplicate_payments import (
+    check_not_duplicate_payment,
+    get_payer_name,
+    split_around_held_cheques,
+)
+from secretariat.features.members.models import Party
+
+PAYMENT_TABLES = frozenset(
+    kind.__tablename__ for kind in (Payment, Allocation, Due)
+)  # the tables that a payment changes
+_MAX_IDS_IN_QUERY = 5_000
+_RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
+_COUNTER = "dues.cancel_payments"
+
+
+class OverpaidError(UserError):
+    """More was received than the member owes."""
+
+
+class BalanceChangedError(UserError):
+    """Raised when a member's balance changed while the payment was being entered."""
+
+
+class NoFundsAvailableError(UserError):
+    """Raised when there is no credit to allocate or no cheque to deposit."""
+
+
+class PaymentCancelledError(UserError):
+    """The payment was cancelled already."""
+
+
+class PaymentNotEditableError(UserError):
+    """Raised when a payment is already deposited or cancelled, and so can no longer be edited."""
+
+
+class PaymentActions(BaseService):
+    """Record and cancel payments and allocate them to dues."""
+
+    payers = query_method(queries.load_payer_rows)
+
+    def payment_draft(self, party_id: int) -> PaymentDraft:
+        """Load the initial data of the payment form for a member; fail if the member no longer exists."""
+        with self._store.read() as unit:
+            return queries.load_payment_draft(unit.session, party_id, self._today(unit))
+
+    def register_counters(self, log: UndoLog) -> None:
+        """Register the undo handler that cancels a payment; being numbered, it is never deleted."""
+        log.register(_COUNTER, self._undo_payments)
+
+    def record_payment(self, command: RecordPayment) -> int:
+        """Record a payment, allocate it to dues, and return its id.
+
+        A cheque then awaits a deposit slip. Raises ``ValidationError`` (bad date or allocation, fraction of a franc),
+        ``OverpaidError``, ``BalanceChangedError``, or a ``UserError`` for a duplicate.
+        """
+        with self._store.write(N_("Payment recorded")) as unit:
+            return self._save_payment(unit, command)
+
+    def _save_payment(self, unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> int:
+        """Save a new payment, or overwrite ``corrected``, whose allocations must already be deleted."""
+        currency = load_currency(unit.session)
+        party_id = command.party_id
+        name = command.payer if party_id is None else unit.get(Party, party_id).name
+        unit.label(
+            N_("Payment of {amount} recorded for {name}"), amount=format_money(command.amount, currency), name=name
+        )
+        day = self._today(unit)
+        _validate_payment(command, currency, day)
+        chosen = command.allocation or {}
+        # On a server another workstation may be paying the same dues: lock them before reading balances.
+        affected = (Due.party_id == party_id) | Due.id.in_(chosen)
+        unit.session.execute(select(Due.id).where(affected).with_for_update())
+        same = select(Payment.id).where(Payment.operation == command.operation)
+        if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
+            return existing_id
+        # Taking a number blocks while another workstation records the same cheque under another name.
+        payment = corrected or Payment(
+            number=f"PAI-{day.year}-{unit.take_number(f'PAI-{day.year}'):04d}", operation=command.operation
+        )
+        check_not_duplicate_payment(unit, command, currency, excluded_id=corrected.id if corrected else 0)
+        by_party = queries.load_open_charges(unit.session, [party_id], chosen)
+        owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
+        if not command.is_another and command.owed not in (None, owed):
+            raise build_balance_changed_error(name, owed, currency)
+        charges = tuple(chain(*by_party.values()))
+        split = split_around_held_cheques(
+            unit, command, charges, _split_checked(command, charges, name, currency), currency
+        )
+        first = max(command.deposit_from or command.paid_on, command.paid_on)
+        deposit_from = first if command.method is PaymentMethod.CHEQUE else None
+        overrides = {"operation": payment.operation, "deposit_from": deposit_from}
+        for column, value in (Payment.column_values(command) | overrides).items():
+            setattr(payment, column, value)
+        add_allocations(unit, unit.add(payment).id, split, None if first > command.paid_on else command.paid_on)
+        if corrected is None:
+            unit.set_undo_handler(_COUNTER, first_id=payment.id, last_id=payment.id)
+        return payment.id
+
+    def record_payments(self, commands: Sequence[RecordPayment], progress: Progress | None = None) -> int:
+        """Record several payments, all or none, and return their number. Raises like :meth:`record_payment`."""
+        with self._store.write(N_("{count} payments recorded"), count=len(commands)) as unit:
+            ids = insert_payments(unit, commands, self._today(unit), progress)
+            if ids:
+                unit.set_undo_handler(_COUNTER, first_id=ids[0], last_id=ids[-1])
+            return len(ids)
+
+    def use_credit(self, party_id: int) -> Decimal:
+        """Allocate a member's credit to its open dues and return the amount used, possibly zero."""
+        with self._store.write(N_("Credit used")) as unit:
+            unit.label(N_("Credit of {name} used"), name=unit.get(Party, party_id).name)
+            unit.session.execute(select(Due.id).where(Due.party_id == party_id).with_for_update())
+            charges = queries.load_open_charges(unit.session, [party_id]).get(party_id, ())
+            used = ZERO
+            for credit in load_credits(unit.session, [party_id]).get(party_id, ()):
+                parts = split_payment(credit.amount, charges).parts
+                charges = apply_allocations(charges, parts)
+                used += sum(parts.values(), ZERO)
+                if parts:
+                    reallocate(unit, credit, parts, self._today(unit))
+            return used
+
+    def allocate_payment_credit(self, command: AllocatePaymentCredit) -> None:
+        """Allocate a payment's credit to dues of any member, from today on. Raises ``ValidationError``."""
+        with self._store.write(N_("Credit used")) as unit:
+            payment = unit.load(Payment, command.id, command.version)
+            unit.label(N_("Payment {number} given to dues"), number=payment.number)
+            unit.session.execute(select(Due.id).where(Due.id.in_(command.allocation)).with_for_update())
+            charges = chain(*queries.load_open_charges(unit.session, (), command.allocation).values())
+            unallocated = unit.session.scalars(
+                select(Allocation).where(
+                    Allocation.payment_id == payment.id, Allocation.due_id.is_(None), Allocation.ends_on.is_(None)
+                )
+            ).all()
+            if not unallocated:
+                raise NoFundsAvailableError(N_("Nothing is left of the payment {number}."), number=payment.number)
+            try:
+                split = split_payment(sum((credit.amount for credit in unallocated), ZERO), charges, command.allocation)
+            except OverAllocationError as error:
+                raise ValidationError({"allocation": error}) from error
+            for other in unallocated[1:]:  # merge the separate credit allocations into one
+                other.ends_on = max(self._today(unit), other.begins_on or date.min)
+            reallocate(unit, unallocated[0], split.parts, self._today(unit), split.rest)
+            unit.touch(payment)
+
+    def cancel_payment(self, command: CancelPayment) -> None:
+        """Cancel a payment; it keeps its number, and its dues are owed again from the reversal date.
+
+        Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or ``ValidationError`` for a date before the payment
+        or in the future.
+        """
+        with self._store.write(N_("Payment cancelled")) as unit:
+            payment = unit.load(Payment, command.id, command.version)
+            if payment.cancelled_on is not None:
+                raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
+            unit.label(N_("Payment {number} cancelled"), number=payment.number)
+            today = self._today(unit)
+            first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
+            ended_on = command.ended_on or (today if command.ending else first)
+            if not payment.paid_on <= ended_on <= today:
+                error = UserError(
+                    N_("The payment was received on {date}: type a day from then until today."),
+                    date=format_short_date(payment.paid_on),
+                )
+                raise ValidationError({"ended_on": error})
+            reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
+
+    def _undo_payments(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
+        rows = unit.session.scalars(
+            select(Payment)
+            .where(Payment.id.between(values["first_id"], values["last_id"]), Payment.cancelled_on.is_(None))
+            .order_by(Payment.id)
+        ).all()
+        if not rows:
+            raise NothingToUndoError(N_("This payment was cancelled already."))
+        for payment in rows:
+            check_payment_editable(unit, payment)
+            reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+
+
+def reverse_payment(
+    unit: WriteUnit,
+    payment: Payment,
+    reason: str,
+    today: date,
+    ended_on: date | None = None,
+    ending: PaymentReversal | None = None,
+) -> None:
+    """Mark a payment as cancelled and end its allocations on ``ended_on``.
+
+    Without that date, the payment counts on no date at all. Refunds are kept; the end date is never before a refund or
+    the cheque's deposit. Raises ``PartlyRefundedError`` if the payment is fully refunded, or has a refund and no
+    ``ending``.
+    """
+    refunds = unit.session.scalars(select(Refund).where(Refund.payment_id == payment.id)).all()
+    if ending is None or sum(refund.amount for refund in refunds) == payment.amount:
+        queries.check_not_refunded(unit.session, [payment.id])
+    ended_on = ended_on and max([ended_on, *(refund.refunded_on for refund in refunds)])
+    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
+    if ended_on is not None and payment.slip_id is not None:
+        ended_on = max(ended_on, unit.get(DepositSlip, payment.slip_id).deposited_on)
+    for allocation in unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all():
+        if ended_on is None or allocation.begins_on is None:
+            allocation.ends_on = allocation.begins_on or payment.paid_on
+        elif allocation.ends_on is None or allocation.ends_on > ended_on:
+            allocation.ends_on = max(ended_on, allocation.begins_on)
+        if allocation.due_id is not None:
+            unit.touch(unit.get(Due, allocation.due_id))
+
+
+def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
+    """Raise ``PaymentNotEditableError`` if a payment is cancelled, on a deposit slip or bank-matched."""
+    if payment.cancelled_on is not None:
+        raise PaymentNotEditableError(N_("The payment {number} was cancelled already."), number=payment.number)
+    if payment.slip_id is not None:
+        raise PaymentNotEditableError(
+            N_("The cheque of {name} is on the slip {number}: first undo that."),
+            name=get_payer_name(unit, payment),
+            number=unit.get(DepositSlip, payment.slip_id).number,
+        )
+    if is_matched:
+        raise PaymentNotEditableError(
+            N_("The payment of {name} is on a statement of the bank."), name=get_payer_name(unit, payment)
+        )
+
+
+def add_allocations(unit: WriteUnit, payment_id: int, split: PaymentSplit, on: date | None) -> None:
+    """Create a payment's allocations to dues and credit, starting ``on`` a date (None for a held cheque)."""
+    for due_id, part in split.shares:
+        unit.add(Allocation(payment_id=payment_id, due_id=due_id, amount=part, begins_on=on))
+        if due_id is not None:
+            unit.touch(unit.get(Due, due_id))
+
+
+def reallocate(
+    unit: WriteUnit, allocation: Allocation, parts: Mapping[int, Decimal], on: date, rest: Decimal | None = None
+) -> None:
+    """End a payment allocation on a date and move its amount to ``parts`` (by due id) and credit.
+
+    Earlier dates are unaffected, and a held cheque stays held.
+    """
+    is_held = allocation.begins_on is None
+    allocation.ends_on = max(on, allocation.begins_on or on)
+    split = PaymentSplit(parts=parts, rest=allocation.amount - sum(parts.values(), ZERO) if rest is None else rest)
+    add_allocations(unit, allocation.payment_id, split, None if is_held else allocation.ends_on)
+
+
+def apply_credit(unit: WriteUnit, credits: Sequence[Allocation], due_id: int, limit: Decimal, on: date) -> None:
+    """Allocate credit to a due, oldest first, up to ``limit``."""
+    for credit in credits:
+        if (part := min(credit.amount, limit)) > 0:
+            reallocate(unit, credit, {due_id: part}, on)
+            limit -= part
+
+
+def cover_increase_with_credit(unit: WriteUnit, due: Due, increase: Decimal, on: date) -> None:
+    """Pay an increase of a due from the member's credit first, as is done for a new call."""
+    apply_credit(unit, load_credits(unit.session, [due.party_id]).get(due.party_id, ()), due.id, increase, on)
+
+
+def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
+    """Turn a due's overpayment into credit for its payers from a date on, latest allocation first."""
+    received = (
+        select(Allocation).where(Allocation.due_id == due.id, is_allocation_active()).order_by(Allocation.id.desc())
+    )
+    for allocation in unit.session.scalars(received).all():
+        if (part := min(allocation.amount, excess)) > 0:
+            reallocate(unit, allocation, {due.id: allocation.amount - part}, on)
+            excess -= part
+
+
+def insert_payments(
+    unit: WriteUnit, commands: Sequence[RecordPayment], day: date, progress: Progress | None = None
+) -> list[int]:
+    """Bulk-insert payments with their allocations and return their ids; ``day`` is today's date.
+
+    Raises ``ValidationError`` or ``OverpaidError``.
+    """
+    currency = load_currency(unit.session)
+    party_ids = {command.party_id for command in commands}
+    due_ids = {due_id for command in commands for due_id in command.allocation or ()}
+    party_filter = party_ids if len(party_ids) + len(due_ids) < _MAX_IDS_IN_QUERY else None
+    charges = dict(queries.load_open_charges(unit.session, party_filter, due_ids))
+    party_by_due = {charge.id: party_id for party_id, party_charges in charges.items() for charge in party_charges}
+    series = f"PAI-{day.year}"
+    first = unit.take_number(series)
+    unit.reserve_undoable_numbers(series, first, first + len(commands) - 1)
+    ids = unit.allocate_ids(Payment, len(commands))
+    payments: list[dict[str, Any]] = []
+    parts: list[dict[str, Any]] = []
+    for index, (id_, command) in enumerate(zip(ids, commands, strict=True)):
+        if progress is not None and index % 1_000 == 0:
+            progress.update(index, len(commands))
+        _validate_payment(command, currency, day)
+        debtor_ids = {command.party_id or 0, *(party_by_due.get(due_id, 0) for due_id in command.allocation or ())}
+        open_dues = [charge for party_id in debtor_ids for charge in charges.get(party_id, ())]
+        split = _split_checked(command, open_dues, command.reference or str(command.party_id), currency)
+        charges |= {party_id: apply_allocations(charges.get(party_id, ()), split.parts) for party_id in debtor_ids}
+        number = f"{series}-{first + index:04d}"
+        payments.append({"id": id_, "number": number, **Payment.column_values(command)})
+        parts.extend(
+            {"payment_id": id_, "due_id": due_id, "amount": part, "begins_on": command.paid_on}
+            for due_id, part in split.shares
+        )
+    unit.insert_rows(Payment, payments)
+    unit.insert_rows(Allocation, parts)
+    return ids
+
+
+def build_balance_changed_error(name: str, owed: Decimal, currency: Currency | str) -> BalanceChangedError:
+    """Build the error for a member's balance that changed during payment entry."""
+    return BalanceChangedError(
+        N_("{name} owes {owed} now: something was recorded meanwhile. Check the amount, then record."),
+        name=name,
+        owed=format_money(owed, currency),
+    )
+
+
+def _validate_payment(command: RecordPayment, currency: Currency, day: date) -> None:
+    errors: dict[str, UserError] = {}
+    try:
+        check_amount(command.amount, currency)
+    except UserError as error:
+        errors["amount"] = error
+    if command.paid_on > day:
+        errors["paid_on"] = UserError(N_("This day is still to come: record the payment on the day it is received."))
+    elif command.paid_on < add_months(day, -12 * _RETENTION_YEARS):
+        errors["paid_on"] = UserError(N_("This day is more than ten years ago: check the year."))
+    if errors:
+        raise ValidationError(errors)
+
+
+def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str, currency: Currency) -> PaymentSplit:
+    try:
+        split = split_payment(command.amount, charges, command.allocation)
+    except OverAllocationError as error:
+        raise ValidationError({"allocation": error}) from error
+    if split.rest > 0 and not command.keep_credit and command.party_id is not None:
+        raise OverpaidError(
+            N_("{name} owes {owed}: {rest} would be left over. Lower the amount, or keep the rest as credit."),
+            name=name,
+            owed=format_money(sum((charge.balance for charge in charges), ZERO), currency),
+            rest=format_money(split.rest, currency),
+        )
+    return split

@@ -1,0 +1,93 @@
+"""Save, delete and simulate dues scales."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, check_amount
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
+from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.queries.income_forecast import load_forecast_detail
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows.scales import ForecastDetail
+
+
+class ScaleInUseError(UserError):
+    """Raised when changing a scale that a campaign has used; the voted amounts must be preserved."""
+
+
+class ScaleActions(BaseService):
+    """Manage the dues scales, which give amounts by category and headcount from a date on."""
+
+    scale_detail = query_method(queries.load_scale_detail)
+
+    def simulate_scale(self, command: SimulateScale) -> ForecastDetail:
+        """Forecast the income of a scale and its effect on each current member, without saving."""
+        with self._store.read() as unit:
+            return load_forecast_detail(unit.session, command, self._today(unit))
+
+    def save_scale(self, command: SaveScale) -> int:
+        """Add or update a dues scale and return its id.
+
+        Raises ``ScaleInUseError``, or ``ValidationError`` for fractions of a franc.
+        """
+        label = N_("Scale {name} saved") if command.id else N_("Scale {name} added")
+        with self._store.write(label, name=command.name) as unit:
+            _check_amounts(command, load_currency(unit.session))
+            if command.id is not None:
+                _check_unused(unit, unit.get(Scale, command.id))
+            scale = unit.save(Scale, command.id, command)
+            if command.id is not None:
+                _remove_lines(unit, scale.id)
+                unit.touch(scale)
+            for line in command.lines:
+                unit.add(ScaleLine(scale_id=scale.id, **ScaleLine.column_values(line)))
+            for rule in command.reductions:
+                unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.column_values(rule)))
+            return scale.id
+
+    def link_scale_resolution(self, command: LinkScaleResolution) -> None:
+        """Link a dues scale, even one already used, to the resolution that adopts it."""
+        with self._store.write(N_("Vote of the scale noted")) as unit:
+            unit.load(Scale, command.id).resolution_id = command.resolution_id
+
+    def delete_scale(self, command: DeleteScale) -> None:
+        """Delete a dues scale. Raises ``ScaleInUseError`` if a campaign has used it."""
+        with self._store.write(N_("Scale deleted")) as unit:
+            scale = unit.load(Scale, command.id, command.version)
+            unit.label(N_("Scale {name} deleted"), name=scale.name)
+            _check_unused(unit, scale)
+            _remove_lines(unit, scale.id)
+            unit.delete(scale)
+
+
+def _remove_lines(unit: WriteUnit, scale_id: int) -> None:
+    for kind in (ScaleLine, ScaleReduction):
+        for line in unit.session.scalars(select(kind).where(kind.scale_id == scale_id)).all():
+            unit.delete(line)
+
+
+def _check_unused(unit: WriteUnit, scale: Scale) -> None:
+    year = unit.session.scalar(select(Campaign.year).where(Campaign.scale_id == scale.id).limit(1))
+    if year is not None:
+        raise ScaleInUseError(
+            N_("The scale “{name}” was used to call the dues of {year}: duplicate it to change its amounts."),
+            name=scale.name,
+            year=str(year),
+        )
+
+
+def _check_amounts(command: SaveScale, currency: Currency) -> None:
+    errors: dict[str, UserError] = {}
+    for index, line in enumerate(command.lines):
+        try:
+            check_amount(line.amount, currency)
+        except UserError as error:
+            errors[f"lines.{index}"] = error
+    if errors:
+        raise ValidationError(errors)

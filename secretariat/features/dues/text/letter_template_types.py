@@ -1,0 +1,250 @@
+"""Define the letter template types of dues (calls, reminders, receipts, invoices) and their merge fields."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_
+from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST
+from secretariat.features.dues.rules.invoice_tax import CREDIT_NOTE, INVOICE
+from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+
+_YEAR = MergeField(label=N_("Year of the dues"))
+_CALLED = MergeField(label=N_("Amount called"), is_personal=True)
+_PERIOD = MergeField(label=N_("Membership year"), is_personal=True)
+_HEADCOUNT = MergeField(
+    label=N_("Headcount declared"),
+    is_personal=True,
+    if_so=N_("the dues depend on the headcount"),
+    if_not=N_("the dues do not depend on the headcount"),
+)
+_HEADCOUNT_FIELDS = {"year": _YEAR, "headcount": _HEADCOUNT}
+_CREDIT = MergeField(
+    label=N_("Amount paid in advance"),
+    is_personal=True,
+    if_so=N_("a part was paid in advance"),
+    if_not=N_("nothing was paid in advance"),
+)
+_DUES_FIELDS = {
+    "dues": MergeField(
+        label=N_("Dues concerned"),
+        is_personal=True,
+        if_so=N_("dues are concerned"),
+        if_not=N_("no dues are concerned"),
+    ),
+    "received": MergeField(
+        label=N_("Amount received already"),
+        is_personal=True,
+        if_so=N_("a part was paid already"),
+        if_not=N_("nothing was paid yet"),
+    ),
+}
+_OWED_FIELDS = _DUES_FIELDS | {
+    "dues_title": MergeField(label=N_("Title of the dues"), is_personal=True),
+    "owed": MergeField(
+        label=N_("Amount owed"),
+        is_personal=True,
+        if_so=N_("something is left to pay"),
+        if_not=N_("nothing is left to pay"),
+    ),
+    "due_on": MergeField(label=N_("Due date"), is_personal=True),
+}
+_OVERDUE_FIELDS = _OWED_FIELDS | {
+    "bounced": MergeField(
+        label=N_("Payment that came back unpaid"),
+        is_personal=True,
+        if_so=N_("a payment came back unpaid"),
+        if_not=N_("no payment came back unpaid"),
+    ),
+    "earlier_reminders": MergeField(
+        label=N_("Earlier reminders"),
+        is_personal=True,
+        if_so=N_("there were reminders before"),
+        if_not=N_("it is the first reminder"),
+    ),
+}
+
+DUES_TABLE = Placeholder(mark="[cotisations]", label=N_("Dues owed"), origin=N_("one line a year, and the total"))
+PAYMENT_INSTRUCTIONS = Placeholder(
+    mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association")
+)
+COUPON = Placeholder(mark="[coupon]", label=N_("Coupon for the headcount"), origin=N_("where the dues depend on it"))
+PAYMENTS = Placeholder(
+    mark="[paiements]", label=N_("Payments received"), origin=N_("one line a payment, and the total")
+)
+PARTIES = Placeholder(
+    mark="[émetteur et client]", label=N_("Who invoices whom"), origin=N_("as on the day of the invoice")
+)
+INVOICE_LINES = Placeholder(
+    mark="[détail de la facture]", label=N_("What is invoiced"), origin=N_("as on the day of the invoice")
+)
+
+DUES_CALL = TemplateType(
+    name=CALL,
+    label=N_("Call for dues"),
+    fields=add_common_fields(
+        _OWED_FIELDS
+        | {
+            "year": _YEAR,
+            "called": _CALLED,
+            "period": _PERIOD,
+            "headcount": _HEADCOUNT,
+            "reduction": MergeField(
+                label=N_("Reduction applied"),
+                is_personal=True,
+                if_so=N_("a reduction applies"),
+                if_not=N_("no reduction applies"),
+            ),
+            "earlier_dues": MergeField(
+                label=N_("Earlier dues still owed"),
+                is_personal=True,
+                if_so=N_("earlier dues are still owed"),
+                if_not=N_("no earlier dues are owed"),
+            ),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS, COUPON),
+    required_fields=(("due_on",),),
+)
+HEADCOUNT_REQUEST = TemplateType(
+    name=REQUEST,
+    label=N_("Request for the headcount"),
+    fields=add_common_fields(
+        _HEADCOUNT_FIELDS | {"counted_on": MergeField(label=N_("Day of the headcount"))}, MergeFieldOrigin.DUES
+    ),
+    placeholders=(COUPON,),
+)
+DUES_CORRECTION = TemplateType(
+    name=CORRECTION,
+    label=N_("Corrected call"),
+    fields=add_common_fields(
+        _OWED_FIELDS
+        | _HEADCOUNT_FIELDS
+        | {
+            "called": _CALLED,
+            "called_before": MergeField(label=N_("Amount before the correction"), is_personal=True),
+            "credit": _CREDIT,
+            "is_late": MergeField(
+                is_personal=True, if_so=N_("the due date has passed"), if_not=N_("there is time to pay")
+            ),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS),
+    required_fields=(("called",),),
+)
+DUES_REMINDER = TemplateType(
+    name=REMINDER,
+    label=N_("Reminder"),
+    fields=add_common_fields(
+        _OVERDUE_FIELDS
+        | {
+            "is_last_reminder": MergeField(
+                is_personal=True, if_so=N_("it is the last reminder"), if_not=N_("other reminders may follow")
+            ),
+            "answer_by": MergeField(label=N_("Day by which to answer")),
+            "assembly": MergeField(
+                label=N_("Day of the next general meeting"),
+                if_so=N_("a general meeting is planned"),
+                if_not=N_("no general meeting is planned"),
+            ),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS),
+    required_fields=(("owed",),),
+)
+FORMAL_NOTICE = TemplateType(
+    name=NOTICE,
+    label=N_("Formal notice"),
+    fields=add_common_fields(
+        _OVERDUE_FIELDS
+        | {
+            "days_to_pay": MergeField(label=N_("Days left to pay")),
+            "striking_article": MergeField(
+                label=N_("Article of the striking off"),
+                if_so=N_("the article of the striking off is known"),
+                if_not=N_("the article of the striking off is not known"),
+            ),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS),
+    required_fields=(("owed",), ("days_to_pay",)),
+)
+RECEIPT = TemplateType(
+    name="receipt",
+    label=N_("Receipt"),
+    fields=add_common_fields(
+        _DUES_FIELDS
+        | {
+            "payments": MergeField(label=N_("Payments received"), is_personal=True),
+            "credit": _CREDIT,
+            "owed": _OWED_FIELDS["owed"],
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PAYMENTS,),
+)
+CERTIFICATE = TemplateType(
+    name="payment_certificate",
+    label=N_("Certificate of membership and payment"),
+    fields=add_common_fields(
+        {
+            "year": _YEAR,
+            "period": _PERIOD,
+            "called": _CALLED,
+            "paid": MergeField(label=N_("Day and means of payment"), is_personal=True),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+)
+_INVOICE_FIELDS = {
+    "invoice": MergeField(label=N_("Number of the invoice or credit note"), is_personal=True),
+    "invoice_total": MergeField(label=N_("Total with tax"), is_personal=True),
+}
+DUES_INVOICE = TemplateType(
+    name=INVOICE,
+    label=N_("Invoice"),
+    fields=add_common_fields(
+        _INVOICE_FIELDS
+        | {name: _OWED_FIELDS[name] for name in ("received", "owed")}
+        | {
+            "pay_by": MergeField(
+                label=N_("Day by which to pay"),
+                is_personal=True,
+                if_so=N_("there is time to pay"),
+                if_not=N_("it is to be paid at once"),
+            ),
+            "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PARTIES, INVOICE_LINES, PAYMENT_INSTRUCTIONS),
+)
+DUES_CREDIT_NOTE = TemplateType(
+    name=CREDIT_NOTE,
+    label=N_("Credit note"),
+    fields=add_common_fields(
+        _INVOICE_FIELDS
+        | {
+            "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
+            "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PARTIES, INVOICE_LINES),
+    required_fields=(("cancelled_invoice",),),
+)
+TEMPLATES = (
+    DUES_CALL,
+    HEADCOUNT_REQUEST,
+    DUES_CORRECTION,
+    DUES_REMINDER,
+    FORMAL_NOTICE,
+    RECEIPT,
+    CERTIFICATE,
+    DUES_INVOICE,
+    DUES_CREDIT_NOTE,
+)

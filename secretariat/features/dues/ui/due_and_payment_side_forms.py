@@ -1,0 +1,305 @@
+"""Build the side forms that adjust, cancel, follow up or refund a due or a payment."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import get_currency
+from secretariat.features.dues.commands import (
+    AdjustDue,
+    AgreeInstalments,
+    AssignPayment,
+    CancelDue,
+    CancelPayment,
+    RecordDebtorNote,
+    RefundCredit,
+    SetDueFollowUp,
+)
+from secretariat.features.dues.rows import DueRow, PayerRow, PaymentRow
+from secretariat.features.dues.rows.debt_collection import DebtRow
+from secretariat.features.dues.rules import PaymentReversal
+from secretariat.features.dues.rules.instalments import build_monthly_instalments
+from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
+from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -> SideForm:
+    """Build the form that changes the amount of a due, for a reduction or waiver."""
+    form = FormWidget()
+    form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True, help=_("Kept in the history."))
+    if due.paid:
+        form.add("keep_credit", _("Paid too much"), QCheckBox(_("Keep it as credit, to be used or refunded")))
+    sentence = _(
+        "{name}, {reference}: {called} called, {paid} received.",
+        name=due.name,
+        reference=due.reference,
+        called=format_money(due.called, currency_code),
+        paid=format_money(due.paid, currency_code),
+    )
+
+    def build_command(values: Mapping[str, Any]) -> AdjustDue:
+        return AdjustDue(id=due.id, version=due.version, **values)
+
+    return SideForm(
+        _("Change the amount due"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Change the amount"),
+        drafts=drafts,
+        draft_name=f"due-amount:{due.id}",
+    )
+
+
+def build_cancel_due_form(due: DueRow, drafts: FormDrafts) -> SideForm:
+    """Build the form that cancels a due called by mistake."""
+    form = FormWidget()
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Kept in the history."))
+    sentence = _(
+        "{name}: the due {reference} keeps its reference and is no longer asked for.",
+        name=due.name,
+        reference=due.reference,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> CancelDue:
+        return CancelDue(id=due.id, version=due.version, reason=values["reason"])
+
+    return SideForm(
+        _("Cancel the due"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Cancel the due"),
+        drafts=drafts,
+        draft_name=f"due-cancelled:{due.id}",
+    )
+
+
+def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that records a dispute, promised date or planned direct debit on a due."""
+    form = FormWidget()
+    form.add("promised_on", _("Promised for"), DateEdit(DateTense.COMING, due.promised_on, today=lambda: today), 8)
+    debit = DateEdit(DateTense.COMING, due.debited_on, today=lambda: today)
+    form.add("debited_on", _("Direct debit planned for"), debit, 8, help=_("It is awaited for fifteen days."))
+    disputed = QCheckBox(_("The member disputes this due"))
+    disputed.setChecked(due.is_disputed)
+    form.add("is_disputed", _("Dispute"), disputed)
+    sentence = _(
+        "{name}, {reference}: nothing is reminded before the day promised, nor while it is disputed.",
+        name=due.name,
+        reference=due.reference,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> SetDueFollowUp:
+        return SetDueFollowUp(id=due.id, version=due.version, **values)
+
+    return SideForm(
+        _("Follow the due"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Note the follow-up"),
+        drafts=drafts,
+        draft_name=f"due-followed:{due.id}",
+    )
+
+
+def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that records a conversation with a debtor and any promised date."""
+    form = FormWidget()
+    form.add("text", _("What was said"), QLineEdit(), required=True)
+    form.add(
+        "promised_on",
+        _("Promised for"),
+        DateEdit(DateTense.COMING, None, today=lambda: today),
+        8,
+        help=_("If a day was promised: no reminder is written until it has passed."),
+    )
+    return SideForm(
+        _("Note an exchange"),
+        debt.name,
+        form,
+        lambda values: RecordDebtorNote(party_id=debt.id, **values),
+        verb=_("Note the exchange"),
+        drafts=drafts,
+        draft_name=f"debtor-heard:{debt.id}",
+    )
+
+
+def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that splits a due's balance into equal monthly instalments."""
+    form = FormWidget()
+    count = CountEdit(N_("Type a number from 2 to 99."), minimum=2, max_digits=2)
+    count.set_value(max(len(due.instalments), 3))
+    form.add("count", _("Instalments"), count, 5, required=True)
+    form.add("due_on", _("The first by"), DateEdit(DateTense.COMING, today, today=lambda: today), 7, required=True)
+    sentence = _(
+        "{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is reminded.",
+        name=due.name,
+        reference=due.reference,
+        amount=format_money(due.balance, currency_code),
+    )
+
+    def build_command(values: Mapping[str, Any]) -> AgreeInstalments:
+        parts = build_monthly_instalments(due.balance, values["count"], values["due_on"], get_currency(currency_code))
+        return AgreeInstalments(id=due.id, version=due.version, parts=parts)
+
+    return SideForm(
+        _("Pay in instalments"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Agree"),
+        drafts=drafts,
+        draft_name=f"due-parted:{due.id}",
+    )
+
+
+class _ReversalSelector(SegmentedControl):
+    """Choose why a payment is cancelled: mistake, bounced or refunded."""
+
+    value_changed = Signal(object)
+
+    def __init__(self) -> None:
+        options = [
+            ("mistake", pgettext("payment", "Mistake")),
+            *((ending, format_payment_reversal(ending)) for ending in PaymentReversal),
+        ]
+        super().__init__(options, name=_("What happened"), stretch=True)
+        self.chosen.connect(lambda key: self.value_changed.emit(key))
+
+    def value(self) -> str:
+        return self.current()
+
+    def set_value(self, key: str | None) -> None:
+        self.choose(key or "mistake")
+        self.value_changed.emit(self.current())
+
+
+def build_refund_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that records a refund of a payment's credit."""
+    form = FormWidget()
+    form.add(
+        "amount",
+        pgettext("payment", "Amount"),
+        MoneyEdit(payment.credit, currency=get_currency(currency_code)),
+        6,
+        required=True,
+    )
+    form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
+    form.add("method", pgettext("payment", "Means"), PaymentMethodSelector())
+    sentence = _(
+        "{name} has {credit} as credit on the payment {number}. Note here what you have paid back: the dues stay paid.",
+        name=payment.name,
+        credit=format_money(payment.credit, currency_code),
+        number=payment.number,
+    )
+    make = partial(RefundCredit, id=payment.id, version=payment.version)
+    return SideForm(
+        _("Refund the credit"),
+        sentence,
+        form,
+        lambda values: make(**values),
+        verb=_("Note the refund"),
+        drafts=drafts,
+        draft_name=f"payment-refunded:{payment.id}",
+    )
+
+
+def build_assign_payment_form(
+    payment: PaymentRow, payers: Sequence[PayerRow], currency_code: str, drafts: FormDrafts
+) -> SideForm:
+    """Build the form that assigns a payment to another member."""
+    form, member = FormWidget(), PayerEdit(marks_first=True)
+    member.set_payers(payers)
+    form.add(
+        "party_id",
+        _("Whose it is"),
+        member,
+        required=True,
+        help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."),
+    )
+    sentence = _(
+        "{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
+        number=payment.number,
+        amount=format_money(payment.amount, currency_code),
+        name=payment.name,
+    )
+    make = partial(AssignPayment, id=payment.id, version=payment.version)
+    return SideForm(
+        _("Change the member"),
+        sentence,
+        form,
+        lambda values: make(**values),
+        verb=_("Change the member"),
+        drafts=drafts,
+        draft_name=f"payment-assigned:{payment.id}",
+    )
+
+
+def build_cancel_payment_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that cancels a payment, such as a bounced cheque or a duplicate."""
+    form = FormWidget()
+    form.add(
+        "reason",
+        pgettext("dues", "Reason"),
+        QLineEdit(),
+        required=True,
+        help=_("For example: cheque returned unpaid. Kept in the history."),
+    )
+    reversal, day = _ReversalSelector(), DateEdit(DateTense.PAST, today, today=lambda: today)
+    form.add(
+        "ending",
+        _("What happened"),
+        reversal,
+        help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again."),
+    )
+    form.add(
+        "ended_on", _("Since"), day, required=True, help=_("The day that the bank says: until then it stays received.")
+    )
+    day.setEnabled(False)
+    reversal.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
+    sentence = _(
+        "{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
+        number=payment.number,
+        amount=format_money(payment.amount, currency_code),
+        name=payment.name,
+    )
+    sentence += " " + _("If only the member is wrong, do not cancel: “Change the member”.")
+
+    def build_command(values: Mapping[str, Any]) -> CancelPayment:
+        ending = None if values["ending"] == "mistake" else PaymentReversal(values["ending"])
+        return CancelPayment(
+            id=payment.id,
+            version=payment.version,
+            reason=values["reason"],
+            ended_on=values["ended_on"] if ending else None,
+            ending=ending,
+        )
+
+    return SideForm(
+        _("Cancel the payment"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Cancel the payment"),
+        drafts=drafts,
+        draft_name=f"payment-cancelled:{payment.id}",
+    )

@@ -1,0 +1,418 @@
+"""Show the « Saisir des paiements » screen: enter payments in a fast batch and print the deposit slip."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from functools import partial
+
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QAbstractItemView, QMenu, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import get_currency
+from secretariat.core.routes import EventRoute
+from secretariat.features.dues.commands import CorrectPayment, RecordPayment
+from secretariat.features.dues.rows import PayerRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    DepositSlipRow,
+    PayerAccount,
+    PaymentBatchDetail,
+    PaymentBatchLine,
+)
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.ui.batch_payment_form_state import BatchEntry, build_correction_entry
+from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
+from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
+from secretariat.features.dues.ui.payment_batch_columns import batch_columns, number_batch_lines, sum_batch_lines
+from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
+from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
+from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
+from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.list_panel_splitter import NARROW
+from secretariat.ui.widgets.notice_and_footer_bars import StatusFooter
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+
+class PaymentBatchView(QWidget):
+    """Enter a batch of payments.
+
+    Emits ``closed`` on leaving, and ``payment_requested`` with the number of a payment to show. The batch is the
+    payments entered or added here; the database stores each payment, not the batch.
+    """
+
+    closed = Signal()
+    payment_requested = Signal(str)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context, self._app, self._is_read_only = context, context.opened, context.opened.store.is_read_only
+        self._cache, self.column_context = PayerCache(), DuesColumnContext()
+        self._detail: PaymentBatchDetail | None = None
+        self._ids, self._added_ids = set[int](), set[int]()
+        self._deferred: list[tuple[BatchEntry, UserError | None]] = []  # shown once the entry row is empty
+        self._pending_saves, self._is_print_pending, self._is_creating_deposit = 0, False, False
+        self._excluded_payment_id: int | None = None
+        self.row = BatchEntryRow(self._cache, self, context.today)
+        self.model = RowTableModel(batch_columns(self.column_context))
+        self.table = RowTableView(self.model, row_height=48, name=_("Payments typed"))
+        self.total = PaymentBatchSummary(self, is_read_only=self._is_read_only)
+        self._build()
+        self._connect()
+        self._payers = LiveQuery(self, context, lambda app: app.dues.payers(), self._show_payers)
+        self._accounts_query, self.live = LiveQuery(self, context), LiveQuery(self, context)
+        self._accounts_query.find_incremental_query = lambda changes: (
+            None if self._excluded_payment_id else self._cache.get_partial_reload(changes)
+        )
+        self._load_accounts(None)
+        self._load_batch()
+        self._tickets_query = LiveQuery(
+            self,
+            context,
+            lambda app: (app.tickets.unpaid_registrations(), app.tickets.cheques_unseen()),
+            self._on_tickets_loaded,
+        )
+
+    def _build(self) -> None:
+        self.back = icon_button("back", _("Back to the payments"), on=self.closed.emit, key="Esc")
+        head = row(
+            self.back,
+            label(_("Type payments"), "title"),
+            None,
+            self.row.method,
+            8,
+            label(pgettext("pile", "Received on"), "small"),
+            self.row.paid_on,
+        )
+        self.empty, self.footer = EmptyState("cheque", ""), StatusFooter()
+        self.footer.setFixedHeight(32)
+        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        self._lists = make_stack(make_centred_panel(self.empty), self.table)
+        self._foot = wrap_layout(column(divider_line(), self.footer, spacing=0))
+        self._lists.setMinimumHeight(48)
+        card, left = CardPanel(margins=(1,), spacing=0), Panel("window", margins=(16, 12, 16, 12), spacing=12)
+        card.add((self._lists, 1), self._foot)
+        left.add(head, self.row, (card, 1))
+        self._side = wrap_layout(row(divider_line(vertical=True), self.total.panel, spacing=0))
+        self.setLayout(column((row((left, 1), self._side, spacing=0), 1), self.total.bar, spacing=0))
+        self.total.bar.hide()
+        self.row.setEnabled(not self._is_read_only)
+
+    def _connect(self) -> None:
+        entry_row, total = self.row, self.total
+        entry_row.submitted.connect(self._record)
+        entry_row.changed.connect(self._update_totals)
+        entry_row.method.value_changed.connect(self._update_list)
+        entry_row.event_requested.connect(lambda event_id: self._context.go_to(EventRoute(event_id)))
+        entry_row.list_requested.connect(self._go_to_list)
+        entry_row.payment_requested.connect(self.payment_requested)
+        self.table.activated_row.connect(self.edit_record)
+        self.table.edit_requested.connect(self.edit_record)
+        self.table.remove_requested.connect(lambda rows: self._remove_line(rows[0].line))
+        self.table.menu_requested.connect(lambda position, rows: self.build_line_menu(rows[0].line).popup(position))
+        total.changed.connect(self._update_totals)
+        total.entered.connect(self.new_record)
+        total.print_requested.connect(self.print_deposit_slip)
+        total.add_waiting_requested.connect(self.add_waiting_cheques)
+        total.more_requested.connect(lambda: self.build_more_menu().popup(total.more.mapToGlobal(QPoint())))
+        total.reprint_requested.connect(self._print)
+        total.undo_requested.connect(self._undo)
+        total.payment_requested.connect(self.payment_requested)
+        for key, call in (("Alt+A", entry_row.add_other_member), ("Alt+P", entry_row.defer_deposit)):
+            shortcut = QShortcut(QKeySequence(key), self)
+            shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
+            shortcut.setEnabled(not self._is_read_only)
+            shortcut.activated.connect(call)
+            shortcut.activatedAmbiguously.connect(call)  # while the menus are shown
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Replace the side panel, footer and table header with a totals bar in a narrow window."""
+        super().resizeEvent(event)
+        is_narrow = self.width() < NARROW
+        for part in (self._side, self._foot, self.table.horizontalHeader()):
+            part.setVisible(not is_narrow)
+        self.total.bar.setVisible(is_narrow)
+        self.row.set_narrow(is_narrow)
+
+    # Reading
+
+    def _load_batch(self) -> None:
+        ids = frozenset(self._ids)
+        self.live.set_query(lambda app: app.dues.payment_batch(ids), self._show_detail)
+
+    def _load_accounts(self, without: int | None) -> None:
+        self._excluded_payment_id = without
+        self._accounts_query.set_query(
+            lambda app: (app.dues.payer_accounts(without), app.association.detail().currency), self._on_accounts_loaded
+        )
+
+    def _show_payers(self, payers: Sequence[PayerRow]) -> None:
+        self._cache.payers = payers
+        self.row.name.update_suggestions()
+
+    def _on_tickets_loaded(
+        self, loaded: tuple[Mapping[int, Sequence[RegistrationBalanceRow]], Sequence[Decimal]]
+    ) -> None:
+        self._cache.unpaid_tickets, self.total.ticket_cheques = loaded
+        self.row.update_hints()
+        self._update_totals()
+
+    def _on_accounts_loaded(self, loaded: tuple[Mapping[int, PayerAccount], str]) -> None:
+        is_first = self._cache.accounts is None
+        self._cache.accounts, self._cache.currency = loaded
+        if is_first:
+            self.row.amount.set_currency(get_currency(self._cache.currency))
+            self.row.name.update_suggestions()  # the user may have typed before the accounts were loaded
+        self.row.update_hints()
+
+    def _show_detail(self, detail: PaymentBatchDetail) -> None:
+        if self._detail is not None and self._detail.on == self.row.paid_on.value():  # the window stayed open overnight
+            self.row.paid_on.set_value(detail.on)
+        self._detail = detail
+        self.column_context.currency, self.column_context.today = detail.currency, detail.on
+        if self.row.banks.stringList() != list(detail.banks):
+            self.row.banks.setStringList(list(detail.banks))
+        self._update_list()
+
+    @property
+    def is_cheques(self) -> bool:
+        """Return whether the selected method is cheque, so that the batch leads to a deposit slip."""
+        return self.row.method.value() is PaymentMethod.CHEQUE
+
+    def lines(self) -> list[PaymentBatchLine]:
+        """Return the batch's payments of the selected method, in order of entry."""
+        return [
+            payment
+            for payment in (self._detail.lines if self._detail else ())
+            if payment.method is self.row.method.value()
+        ]
+
+    def _update_list(self) -> None:
+        lines, is_cheques = self.lines(), self.is_cheques
+        has_grown, had_focus = len(lines) > len(self.model.rows), self.table.hasFocus()
+        self.model.replace(number_batch_lines(lines))
+        if has_grown:
+            self.table.scrollToTop()
+        if had_focus and not lines:
+            self.new_record()
+        self._lists.setCurrentIndex(1 if lines else 0)
+        prompt = _("Take the first cheque: type the beginning of the name")
+        prompt = prompt if is_cheques else _("Take the first payment: type the beginning of the name")
+        self.empty.set_texts(_("This copy can only be read") if self._is_read_only else prompt)
+        count = ngettext("{count} cheque", "{count} cheques", len(lines))
+        count = count if is_cheques else ngettext("{count} payment", "{count} payments", len(lines))
+        keys = _("↓ goes to the lines · Del takes one away · F2 corrects it") if lines else ""
+        self.footer.set_texts(count, format_money(sum_batch_lines(lines), self.column_context.currency), right=keys)
+        self._update_totals()
+
+    def _update_totals(self) -> None:
+        self.empty.setVisible(self.row.is_blank)  # in a short window the entry row needs the space
+        if self._detail is None:
+            return
+        entry, lines = self.row.read_entry(), self.lines()
+        pending = entry.amount if not self.row.is_blank and entry.corrected is None else None
+        entered_here = [payment for payment in lines if payment.id not in self._added_ids]
+        counted = entered_here if sum_batch_lines(entered_here) == self.total.control_total() else lines
+        self.total.show_batch(self._detail, lines, counted, pending, is_cheques=self.is_cheques)
+
+    # Recording
+
+    def _record(self, entry: BatchEntry, command: RecordPayment) -> None:
+        """Save a payment in the background while the next is typed; on failure it returns to the row."""
+        dues, corrected, is_answered = self._app.dues, entry.corrected, False
+
+        def work(_progress: object) -> int:
+            if corrected is None:
+                return dues.record_payment(command)
+            return dues.correct_payment(CorrectPayment(id=corrected.id, version=corrected.version, payment=command))
+
+        def on_result(error: UserError | None) -> None:
+            nonlocal is_answered
+            is_answered = True
+            if error is not None:
+                self._is_print_pending = False
+                self._deferred.append((entry, error))
+                if not self.row.is_blank and entry.payer is not None:
+                    message = _("{name} is not recorded, and comes back after this one. {reason}")
+                    self._context.notify(message.format(name=entry.payer.name, reason=error), kind="warning")
+                self._accounts_query.reload()
+
+        def on_done(payment_id: int) -> None:
+            on_result(None)
+            self._deferred = [deferred for deferred in self._deferred if deferred[0].operation != entry.operation]
+            if self.row.read_entry().operation == entry.operation:  # the save was retried after a failure
+                self.row.show_entry(BatchEntry(method=entry.method, paid_on=None))
+            self._ids.add(payment_id)
+            self._load_batch()
+
+        def on_ended() -> None:
+            if not is_answered:
+                on_result(UserError(N_("This payment may not be recorded: record it again, it will not count twice.")))
+            self._pending_saves -= 1
+            self._restore_deferred()
+            if self._is_print_pending and not self._pending_saves:
+                self._is_print_pending = False
+                self.print_deposit_slip()
+
+        self._pending_saves += 1
+        act(self._context, work, on_done=on_done, on_refused=on_result, owner=self).ended.connect(on_ended)
+        self._restore_deferred()
+
+    def _restore_deferred(self) -> None:
+        """Put a deferred entry back into the row once the row is empty."""
+        if self.row.is_blank and self._deferred:
+            entry, error = self._deferred.pop()
+            self.row.show_entry(entry)
+            if error is not None:
+                self.row.show_error(error)
+            if entry.payer is None:
+                self._restore_deferred()
+        corrected = self.row.read_entry().corrected
+        if (without := corrected.id if corrected else None) != self._excluded_payment_id:
+            self._load_accounts(without)
+
+    # User actions
+
+    def new_record(self) -> None:
+        """Focus the name field for the next payment."""
+        self.row.focus(self.row.name)
+
+    def edit_record(self) -> None:
+        """Load the selected payment, or the last one entered, into the entry row for correction (F2)."""
+        chosen = (self.table.hasFocus() and self.table.current_row()) or self.model.row_at(0)
+        if chosen is not None:
+            self._begin_correction(chosen.line)
+
+    def _begin_correction(self, line: PaymentBatchLine) -> None:
+        if not self._is_read_only:
+            if self.row.read_entry().corrected is None:
+                self._deferred.append((self.row.read_entry(), None))
+            self.row.show_entry(build_correction_entry(line, self._cache))
+            self._load_accounts(line.id)
+
+    def _remove_line(self, line: PaymentBatchLine) -> None:
+        if line.id in self._added_ids:
+            self._added_ids.discard(line.id)
+            self._ids.discard(line.id)
+            self._context.notify(_("The cheque of {name} waits for another slip.", name=line.name))
+            self._load_batch()
+        else:
+            act(self._context, lambda _progress: self._app.dues.withdraw_payment(line.id), owner=self)
+
+    def add_waiting_cheques(self) -> None:
+        """Add to the batch the cheques recorded earlier that await deposit."""
+        if self._detail is not None:
+            self.row.method.set_value(PaymentMethod.CHEQUE)
+            self._added_ids.update(self._detail.waiting.ids)
+            self._ids.update(self._added_ids)
+            self.new_record()
+            self._load_batch()
+
+    def print_deposit_slip(self) -> None:
+        """Create a deposit slip from the batch's cheques, except held ones, and preview it (Ctrl+P)."""
+        if not self.row.is_blank:
+            self.row.show_error(UserError(N_("First record this cheque, or empty its name.")))
+        elif self._pending_saves:
+            self._is_print_pending = True
+        else:
+            self.live.call_when_loaded(self._make_deposit_slip)
+
+    def _make_deposit_slip(self) -> None:
+        lines = self.lines()
+        ids = [cheque.id for cheque in lines if cheque.kept_until is None]
+
+        def on_created(deposit_slip: DepositSlipRow) -> None:
+            # Keep the ids of deposited cheques, so that they reappear if the slip is undone.
+            self._ids -= {cheque.id for cheque in lines if cheque.kept_until}
+            self.total.clear_control_total()
+            self.new_record()
+            self._load_batch()
+            self._print(deposit_slip)
+
+        def on_ended() -> None:
+            self._is_creating_deposit = False
+
+        if not ids:
+            self._context.notify(_("Type a cheque first, or join those that wait."), kind="refused")
+        elif not self._is_creating_deposit and self._confirm_discrepancy():
+            self._is_creating_deposit = True
+            act(
+                self._context, lambda _progress: self._app.dues.create_deposit_slip(ids), on_done=on_created, owner=self
+            ).ended.connect(on_ended)
+
+    def _confirm_discrepancy(self) -> bool:
+        """Return whether to proceed, asking the user if the batch differs from the control total."""
+        message = _(
+            "What is typed differs by {gap} from your total.",
+            gap=format_money(self.total.gap, self.column_context.currency),
+        )
+        return not self.total.gap or self._context.ask(
+            self, _("Make the slip anyway?"), message, verb=_("Make the slip")
+        )
+
+    def _print(self, deposit_slip: DepositSlipRow) -> None:
+        print_deposit_slip(self._context, self, deposit_slip.id, deposit_slip.number)
+
+    def _undo(self, deposit_slip: DepositSlipRow) -> None:
+        act(self._context, lambda _progress: self._app.dues.undo_deposit_slip(deposit_slip.id), owner=self)
+
+    def _mark_deposited(self, ids: Sequence[int]) -> None:
+        act(self._context, lambda _progress: self._app.dues.mark_cheques_deposited(ids), owner=self)
+
+    def build_line_menu(self, line: PaymentBatchLine) -> QMenu:
+        """Build the context menu for a payment of the batch."""
+        menu, ids = PlainMenu(self), [payment.id for payment in self.lines() if payment.kept_until is None]
+        menu.addAction(_("Correct this line"), partial(self._begin_correction, line))
+        menu.addAction(_("Take this line away"), partial(self._remove_line, line))
+        if self.is_cheques and line.id in ids:
+            menu.addAction(_("This cheque is at the bank already"), partial(self._mark_deposited, [line.id]))
+            if len(ids) > 1:
+                menu.addAction(_("All are at the bank already"), partial(self._mark_deposited, ids))
+        menu.setEnabled(not self._is_read_only)
+        return menu
+
+    def build_more_menu(self) -> QMenu:
+        """Build the menu of the actions that do not fit in a narrow window."""
+        menu = PlainMenu(self)
+        if not self._is_read_only:
+            menu.addAction(f"{self.row.other_member_link.text()}\tAlt+A", self.row.add_other_member)
+            menu.addAction(f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit).setEnabled(self.is_cheques)
+        self.total.fill_menu(menu)
+        return menu
+
+    def _go_to_list(self) -> None:
+        if (first := self.model.row_at(0)) is not None:
+            self.table.setFocus()
+            self.table.select_id(first.id)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle Escape here while a payment is being corrected or the table has the focus."""
+        # Handle Escape here, or the window would use it to close the notice that is nearly always shown.
+        if event.key() == Qt.Key.Key_Escape and (self.row.read_entry().corrected or self.table.hasFocus()):
+            self.on_escape()
+        else:
+            super().keyPressEvent(event)
+
+    def on_escape(self) -> None:
+        """Cancel a correction, else return to the entry row, else leave the screen, keeping the input."""
+        if self.row.read_entry().corrected is not None:
+            self.row.show_entry(BatchEntry(method=self.row.method.value(), paid_on=None))
+            self._restore_deferred()
+        elif self.table.hasFocus() and not self._is_read_only:
+            self.new_record()
+        else:
+            self.closed.emit()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self.row, self._lists, self._side if self._side.isVisible() else self.total.bar]

@@ -1,0 +1,273 @@
+"""Provide the payer field of batch entry, which suggests debtors first and accepts with Enter.
+
+The suggestions overlay the screen and never take the focus, so that no keystroke is lost when typing ahead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from heapq import nsmallest
+from typing import Any
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
+from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+
+from secretariat.application import Application
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms
+from secretariat.db.change_feed import Changes
+from secretariat.features.dues.rows import PayerRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount
+from secretariat.features.dues.service.payments import PAYMENT_TABLES
+from secretariat.features.dues.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
+from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.ui import theme
+from secretariat.ui.icons import icon
+from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row
+from secretariat.ui.widgets.text_list import TextList
+
+_MAX_SUGGESTIONS, _POPUP_WIDTH, _ROW_HEIGHT = 5, 440, 44
+_MAX_PARTIAL_RELOAD = 100
+_EMPTY_ACCOUNT = PayerAccount()
+
+
+@dataclass(kw_only=True)
+class PayerCache:
+    """Cache the possible payers and their debts; ``accounts`` is None until loaded."""
+
+    payers: Sequence[PayerRow] = ()
+    accounts: Mapping[int, PayerAccount] | None = None
+    currency: str = "EUR"
+    unpaid_tickets: Mapping[int, Sequence[RegistrationBalanceRow]] = field(default_factory=dict)  # by party id
+
+    def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
+        """Return a query that reloads only the payers affected by a few payments; None for a full reload."""
+        accounts, code = self.accounts, self.currency
+        payments, dues = changes.tables.get("payment", frozenset()), changes.tables.get("due", frozenset())
+        if (
+            accounts is None
+            or not 0 < len(payments | dues) <= _MAX_PARTIAL_RELOAD
+            or changes.tables.keys() - PAYMENT_TABLES
+        ):
+            return None
+        return lambda app: ({**accounts, **app.dues.reload_payer_accounts(payments, dues)}, code)
+
+    def get_account(self, party_id: int | None) -> PayerAccount:
+        """Return a member's open dues and payment habits; an empty account for an unknown payer."""
+        return (self.accounts or {}).get(party_id or 0, _EMPTY_ACCOUNT)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PayerChoice:
+    """Identify a member, or a payer who is not in the database; ``display_text`` is shown in the field."""
+
+    party_id: int | None
+    name: str
+    display_text: str
+
+
+class _PayerSuggestionDelegate(QStyledItemDelegate):
+    """Paint a suggestion: the name, the reason for it, and the amount owed on the right."""
+
+    def sizeHint(self, _option: QStyleOptionViewItem, _index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(1, theme.current().px(_ROW_HEIGHT))
+
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        look, view, flag = theme.current(), self.parent(), Qt.AlignmentFlag
+        assert isinstance(view, TextList)
+        if index.row() == view.currentRow():
+            painter.fillRect(option.rect, look.color("selected"))
+        box, (title, detail, amount) = option.rect.adjusted(8, 6, -8, -5), str(index.data()).split("\n")
+        text_width = box.width() - QFontMetrics(look.font("body", 600)).horizontalAdvance(amount) - 8
+        for text, font, colour, alignment in (
+            (title, look.font("bodym"), "text", flag.AlignTop),
+            (detail, look.font("small"), "text2", flag.AlignBottom),
+            (amount, look.font("body", 600), "text", flag.AlignRight | flag.AlignVCenter),
+        ):
+            painter.setFont(font)
+            painter.setPen(look.color(colour))
+            painter.drawText(
+                box, int(alignment), painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, text_width)
+            )
+
+
+class BatchPayerEdit(QLineEdit):
+    """Choose a payer from suggestions drawn over ``screen``.
+
+    Emits ``chosen`` when ``choice`` is set, and ``dropped`` when the user types over it. A field for an additional
+    member gets the main ``payer`` field: members that this payer paid for before rank first, and unknown names are not
+    accepted.
+    """
+
+    chosen = Signal()
+    dropped = Signal()
+
+    def __init__(self, cache: PayerCache, screen: QWidget, payer: BatchPayerEdit | None = None) -> None:
+        super().__init__()
+        self._cache, self._screen, self._payer = cache, screen, payer
+        self._matches: list[PayerChoice] = []
+        self.choice: PayerChoice | None = None
+        self.setPlaceholderText(_("Name or number"))
+        self._icon_action = self.addAction(icon("people", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        self._frame = QFrame(screen)
+        self._frame.setProperty("popup", True)
+        self._frame.hide()
+        self.proposals = TextList(self._frame)
+        self.proposals.setAccessibleName(_("Members found"))
+        self.proposals.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.proposals.setStyleSheet("border: 0; padding: 0; background: transparent")
+        self.proposals.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.proposals.setItemDelegate(_PayerSuggestionDelegate(self.proposals))
+        keys = row(
+            KeyCap("Return"),
+            label(_("takes the chosen one"), "small"),
+            6,
+            KeyCap("Up+Down"),
+            label(_("choose"), "small"),
+            None,
+            spacing=6,
+            margins=(8, 2),
+        )
+        self._frame.setLayout(column((self.proposals, 1), divider_line(), keys, spacing=3, margins=(4,)))
+        self.proposals.clicked.connect(lambda _index: self.accept_suggestion())
+        self.proposals.selectionModel().currentChanged.connect(self._announce_proposal)
+        self.textEdited.connect(self._on_text_edited)
+        self.destroyed.connect(self._frame.deleteLater)
+        theme.current().changed.connect(self._recolour)
+
+    def _announce_proposal(self, index: QModelIndex) -> None:
+        self.setAccessibleDescription(index.data() or "")
+
+    def _recolour(self) -> None:
+        self._icon_action.setIcon(icon("people", "text2"))
+
+    @property
+    def party_id(self) -> int | None:
+        """Return the id of the chosen member, or None."""
+        return self.choice.party_id if self.choice is not None else None
+
+    def set_choice(self, choice: PayerChoice | None, text: str = "") -> None:
+        """Show the chosen payer, or plain ``text`` if there is none."""
+        self.choice = choice
+        self._close_popup()
+        self.setText(choice.display_text if choice is not None else text)
+        self.setCursorPosition(0)
+
+    def accept_suggestion(self) -> bool:
+        """Choose the highlighted suggestion; return False if none is highlighted."""
+        index = self.proposals.currentRow()
+        if not 0 <= index < len(self._matches):
+            return False
+        self.set_choice(self._matches[index])
+        self.chosen.emit()
+        return True
+
+    def update_suggestions(self) -> None:
+        """Suggest the members that match the text; fuzzy matches are never preselected."""
+        cache, words, text = self._cache, parse_search_terms(self.text()), collapse_spaces(self.text())
+        if self.choice is not None or not words or cache.accounts is None or not self.hasFocus():
+            self._close_popup()
+            return
+        others = [payer for payer in cache.payers if payer.party_id != self._main_payer.party_id]
+        matches = [
+            payer
+            for payer in others
+            if all(word in payer.search_key or word in cache.get_account(payer.party_id).search_key for word in words)
+        ]
+        payers = nsmallest(_MAX_SUGGESTIONS, matches, key=lambda payer: self._get_sort_key(payer, words))
+        if not matches:
+            near = find_similar_names(text, (payer.name for payer in others))
+            payers = [payer for payer in others if payer.name in near][: _MAX_SUGGESTIONS - 1]
+        self._matches = [
+            PayerChoice(party_id=payer.party_id, name=payer.name, display_text=format_payer_label(payer))
+            for payer in payers
+        ]
+        lines = [self._format_suggestion(payer, is_near=not matches) for payer in payers]
+        if not matches and self._payer is None:
+            self._matches.append(PayerChoice(party_id=None, name=text, display_text=text))
+            lines.append("\n".join((_("No member: note it all the same"), text, "")))
+        self.setAccessibleDescription("")
+        self.proposals.set_texts(lines)
+        self.proposals.setCurrentRow(0 if matches or not payers else -1)
+        self._position_popup(len(lines))
+
+    @property
+    def _main_payer(self) -> PayerChoice:
+        return (self._payer and self._payer.choice) or PayerChoice(party_id=None, name="", display_text="")
+
+    def _get_sort_key(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
+        """Rank by quality of the name match, then debtors first; a company may pay twice."""
+        account, name, sought = self._cache.get_account(payer.party_id), name_key(payer.name), "".join(words)
+        is_prefix = matches_word_prefixes(words, payer.name) or all(word in account.search_key for word in words)
+        is_exact = sought == name or sought.lstrip("0") == name_key(payer.number).lstrip("0")
+        is_usual = self._main_payer.name in account.paid_by
+        return (
+            not is_exact,
+            not is_prefix,
+            not account.dues,
+            not is_usual,
+            not name.startswith(sought),
+            sought not in name,
+        )
+
+    def _format_suggestion(self, payer: PayerRow, *, is_near: bool) -> str:
+        account, title = self._cache.get_account(payer.party_id), format_payer_label(payer)
+        years = format_list(list(dict.fromkeys(account.labels[due_id] for due_id in account.expected)))
+        detail = pgettext("column", "Dues {year}", year=years) if account.dues else ""
+        detail = detail or format_no_dues_reason(self._cache, payer.party_id)
+        if account.paid_by and account.dues:
+            name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
+            detail = _("Paid for by {name} in {year}", name=name, year=str(account.paid_by[name]))
+        amount = format_money(account.expected_amount, self._cache.currency) if account.dues else ""
+        return "\n".join((_("{name} (nearby name)", name=title) if is_near else title, detail, amount))
+
+    def _position_popup(self, count: int) -> None:
+        look, corner = theme.current(), self.mapTo(self._screen, QPoint(0, self.height() + 2))
+        height = min(count * look.px(_ROW_HEIGHT) + look.px(18) + 22, self._screen.height() - corner.y())
+        self._frame.setGeometry(corner.x(), corner.y(), max(self.width(), look.px(_POPUP_WIDTH)), height)
+        self._frame.setVisible(bool(count))
+        self._frame.raise_()
+
+    def _close_popup(self) -> None:
+        self._matches = []
+        self._frame.hide()
+
+    def _on_text_edited(self) -> None:
+        if self.choice is not None:
+            self.choice = None
+            self.dropped.emit()
+        self.update_suggestions()
+
+    def focusNextPrevChild(self, is_next: bool) -> bool:
+        """Accept the highlighted suggestion on Tab."""
+        return (is_next and self.accept_suggestion()) or super().focusNextPrevChild(is_next)
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Close the suggestions."""
+        self._close_popup()
+        super().focusOutEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open or move through the suggestions with Up and Down, and close them on Escape."""
+        step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
+        if step and self._matches:
+            self.proposals.setCurrentRow(min(max(self.proposals.currentRow() + step, 0), len(self._matches) - 1))
+        elif step and self.text():
+            self.update_suggestions()
+        elif event.key() == Qt.Key.Key_Escape and self._matches:
+            self._close_popup()
+        else:
+            super().keyPressEvent(event)
+
+
+def format_no_dues_reason(cache: PayerCache, party_id: int) -> str:
+    """Return the text explaining why a member has no dues left to pay."""
+    if cache.get_account(party_id).owed:
+        return _("A cheque is kept for its dues already")
+    return _("Owes no dues, but a place") if party_id in cache.unpaid_tickets else _("Owes nothing")

@@ -1,0 +1,356 @@
+"""Summarise a payment batch: control total, amount to deposit, waiting cheques and recent deposit slips."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from decimal import Decimal
+from functools import partial
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QMenu, QPushButton, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_day_month
+from secretariat.core.money import get_currency
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    DepositSlipRow,
+    HeldCheque,
+    PaymentBatchDetail,
+    PaymentBatchLine,
+    UndepositedCheques,
+)
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.text import format_held_cheque
+from secretariat.features.dues.ui.payment_batch_columns import get_control_total_hint, sum_batch_lines
+from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.icons import set_icon
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    KeyCap,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
+
+_MAX_HELD_CHEQUES = 5
+
+
+class PaymentBatchSummary(QObject):
+    """Show the same batch totals in a ``panel`` for wide windows and a ``bar`` for narrow ones."""
+
+    changed = Signal()
+    entered = Signal()
+    print_requested = Signal()
+    add_waiting_requested = Signal()
+    more_requested = Signal()
+    reprint_requested = Signal(object)
+    undo_requested = Signal(object)
+    payment_requested = Signal(str)
+
+    def __init__(self, parent: QWidget, *, is_read_only: bool) -> None:
+        super().__init__(parent)
+        self._is_read_only, self._currency_code = is_read_only, "EUR"
+        self._listed: object = None
+        self._batch: PaymentBatchDetail | None = None
+        self.gap = ZERO  # between the control total and the entered payments
+        self.ticket_cheques: Sequence[Decimal] = ()  # never put on a deposit slip (decision 055)
+        self.control_total_edit, self._bar_total_edit = (
+            MoneyEdit(),
+            with_accessible_name(MoneyEdit(), _("Total of your calculator"), width=120),
+        )
+        self._bar_total_edit.setPlaceholderText(_("Your total"))
+        self._bars = StackBar(thickness=8), StackBar(thickness=8)
+        self.print_buttons = self._build_print_button(), self._build_print_button()
+        self.panel, self.bar = self._build_panel(), self._build_bar()
+        for edit, other in (
+            (self.control_total_edit, self._bar_total_edit),
+            (self._bar_total_edit, self.control_total_edit),
+        ):
+            edit.textChanged.connect(other.setText)
+            edit.textEdited.connect(self.changed)
+            edit.returnPressed.connect(self.entered)
+
+    def _build_print_button(self) -> QPushButton:
+        return button(_("Print the slip"), icon="printer", on=self.print_requested.emit)
+
+    def _build_panel(self) -> SidePanel:
+        panel = SidePanel(SIDE_PANEL_WIDTH)
+        self._title, self.number = label("", "sub"), label("", "small")
+        panel.set_head(4, self._title, None, self.number, 4, can_close=False)
+        panel.head.setContentsMargins(12, 12, 12, 8)
+        self.field = FieldRow(_("Total of your calculator"), self.control_total_edit)
+        self.entered_label, self.remaining_label, self._remaining_title = (
+            label("", "strong"),
+            label("", "strong"),
+            label("", "muted"),
+        )
+        top = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
+        top.add(
+            self.field,
+            self._bars[0],
+            row(label(pgettext("pile", "Typed"), "muted"), None, self.entered_label),
+            row(self._remaining_title, None, self.remaining_label),
+        )
+        self.to_bank, self.count, self.held_label = label("", "fig"), label("", "medium"), label()
+        self._held_total = label()
+        self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), self.held_label, None, self._held_total))
+        self._deposit_section, self.checks_label = SidePanelSection(), label("", "small", wrap=True)
+        self.ticket_note, self._bar_ticket_note = label("", "small", wrap=True), label("", "small", wrap=True)
+        self._deposit_section.add(
+            label(_("To bring to the bank"), "small"),
+            row(self.to_bank, None, self.count),
+            self._held_row,
+            self.checks_label,
+            self.ticket_note,
+        )
+        self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
+        self.add_waiting_button = button(_("Join"), compact=True, on=self.add_waiting_requested.emit)
+        self._waiting_section, self._latest, self._deposit_slips = (
+            SidePanelSection(),
+            SidePanelSection(_("Latest slips")),
+            column(spacing=4),
+        )
+        self._waiting_section.add(
+            row(
+                IconTile("cheque", "warn", 32),
+                (column(self.waiting, self._waiting_total, spacing=0), 1),
+                self.add_waiting_button,
+            )
+        )
+        self._latest.add(self._deposit_slips)
+        self.held_section, self._held_list = SidePanelSection(_("Kept cheques")), column(spacing=6)
+        self.held_section.add(self._held_list)
+        self._parts = {
+            section: wrap_layout(column(divider_line(), section, spacing=0))
+            for section in (self._deposit_section, self._waiting_section, self.held_section, self._latest)
+        }
+        panel.body.add(top, *self._parts.values(), None)
+        self._key = KeyCap("Ctrl+P")
+        panel.set_foot(self.print_buttons[0], self._key, None)
+        panel.setFixedWidth(theme.current().px(SIDE_PANEL_WIDTH))
+        return panel
+
+    def _build_bar(self) -> QWidget:
+        self._bar_entered, self._bar_status = label("", "strong"), ElidedLabel("", "small")
+        self._bar_add_button = button("", icon="cheque", on=self.add_waiting_requested.emit)
+        self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
+        bar = Panel("surface", margins=(0,), spacing=0)
+        figures = column(row(self._bar_entered, (self._bar_status, 1)), self._bars[1], spacing=2)
+        bar.add(
+            divider_line(),
+            row(
+                self._bar_total_edit,
+                (figures, 1),
+                self._bar_add_button,
+                self.more,
+                self.print_buttons[1],
+                margins=(16, 8),
+            ),
+        )
+        self._bar_ticket_note.setContentsMargins(16, 0, 16, 6)
+        bar.add(self._bar_ticket_note)
+        return bar
+
+    def control_total(self) -> Decimal | None:
+        """Return the control total that the user entered, or None."""
+        return self.control_total_edit.value()
+
+    def clear_control_total(self) -> None:
+        self.control_total_edit.clear()
+        self._bar_total_edit.clear()
+
+    def show_batch(
+        self,
+        batch: PaymentBatchDetail,
+        lines: Sequence[PaymentBatchLine],
+        counted: Sequence[PaymentBatchLine],
+        pending: Decimal | None,
+        *,
+        is_cheques: bool,
+    ) -> None:
+        """Show the totals of a payment batch and compare them with the control total.
+
+        Args:
+            counted: The lines that the control total covers.
+            pending: Amount of the payment being typed, if any.
+        """
+        code = batch.currency
+        if code != self._currency_code:
+            self._currency_code = code
+            self.control_total_edit.set_currency(get_currency(code))
+            self._bar_total_edit.set_currency(get_currency(code))
+        total, entered = self.control_total(), sum_batch_lines(counted)
+        state, text = get_control_total_hint(total, counted, pending, code)
+        if total is None and self.control_total_edit.text().strip():
+            state, text = "error", _("Type an amount, for example {example}.", example=get_currency(code).example)
+        if len(counted) < len(lines):
+            text = _("It adds up, without the cheques that were joined")
+        self.field.set_state(state, text)
+        self._title.setText(_("Cheque deposit") if is_cheques else _("Payments typed"))
+        self.number.setText(batch.number if is_cheques else "")
+        self.entered_label.setText(format_money(entered, code))
+        left = None if total is None else total - entered
+        self._batch, self.gap = batch, abs(left or ZERO)
+        self._remaining_title.setText("" if left is None else _("Left to type") if left >= 0 else _("Too much"))
+        self.remaining_label.setText("" if left is None else format_money(abs(left), code))
+        self._bar_entered.setText(_("Typed: {amount}", amount=format_money(entered, code)))
+        self._bar_status.setText(text or (_("{amount} left", amount=format_money(left, code)) if left else ""))
+        theme.set_prop(self._bar_status, tone={"ok": "ok", "warning": "warn", "error": "bad"}.get(state, ""))
+        for bar in self._bars:
+            part = BarPart(value=float(entered), token="warn_fill" if state == "warning" else "ok_fill", text="")
+            bar.set_parts(
+                [part] if entered else [], total=float(max(total or 1, entered)), sentence=self._bar_entered.text()
+            )
+            bar.setVisible(total is not None)
+        self._update_ticket_note(code, is_cheques=is_cheques, is_typing=pending is not None)
+        self._update_deposit_sections(batch, lines, is_cheques=is_cheques, is_done=left == 0 and pending is None)
+
+    def _update_ticket_note(self, code: str, *, is_cheques: bool, is_typing: bool) -> None:
+        """Show the note on ticket cheques; the bar hides it during entry to save space."""
+        text = ngettext(
+            "{count} cheque for a place ({amount}) is on no slip and no statement: bank it separately.",
+            "{count} cheques for places ({amount}) are on no slip and no statement: bank them separately.",
+            len(self.ticket_cheques),
+            amount=format_money(sum(self.ticket_cheques, ZERO), code),
+        )
+        for note in (self.ticket_note, self._bar_ticket_note):
+            note.setText(text)
+            note.setVisible(is_cheques and bool(self.ticket_cheques) and (note is self.ticket_note or not is_typing))
+
+    def _update_deposit_sections(
+        self, batch: PaymentBatchDetail, lines: Sequence[PaymentBatchLine], *, is_cheques: bool, is_done: bool
+    ) -> None:
+        code, waiting = batch.currency, batch.waiting
+        to_deposit, held = (
+            [payment for payment in lines if not payment.kept_until],
+            [payment for payment in lines if payment.kept_until],
+        )
+        self.to_bank.setText(format_money(sum_batch_lines(to_deposit), code))
+        self.count.setText(ngettext("{count} cheque", "{count} cheques", len(to_deposit)))
+        first = min((payment.kept_until for payment in held if payment.kept_until), default=batch.on)
+        self.held_label.setText(
+            ngettext(
+                "{count} kept until {day}",
+                "{count} kept, the first until {day}",
+                len(held),
+                day=format_short_day_month(first, batch.on),
+            )
+        )
+        self._held_total.setText(format_money(sum_batch_lines(held), code))
+        self._held_row.setVisible(bool(held))
+        unnumbered = sum(not payment.cheque_number for payment in lines)
+        numbers = Counter(payment.cheque_number for payment in lines if payment.cheque_number)
+        warnings = [
+            _("Several cheques have the number {number}", number=number) for number in numbers if numbers[number] > 1
+        ]
+        warnings += [
+            ngettext(
+                "{count} cheque has no number: F2 corrects it",
+                "{count} cheques have no number: F2 corrects them",
+                unnumbered,
+            )
+        ] * bool(unnumbered)
+        self.checks_label.setText("\n".join(warnings) or _("No cheque is there twice"))
+        theme.set_prop(self.checks_label, tone="warn" if warnings else "ok")
+        self.checks_label.setVisible(bool(warnings) or len(lines) > 1)
+        self.waiting.setText(_format_waiting_cheques(waiting, batch))
+        self._waiting_total.setText(_("{amount}, not banked yet", amount=format_money(waiting.total, code)))
+        self._bar_add_button.setText(ngettext("Join {count} cheque", "Join {count} cheques", len(waiting.ids)))
+        self._bar_add_button.setToolTip(self.waiting.text())
+        self._bar_add_button.setVisible(is_cheques and bool(waiting.ids))
+        for part, has_content in zip(
+            self._parts.values(), (True, waiting.ids, waiting.kept, batch.deposit_slips), strict=True
+        ):
+            part.setVisible(is_cheques and bool(has_content))
+        self._key.setVisible(is_cheques)
+        kind = "primary" if is_done and to_deposit else "secondary"
+        for print_button in self.print_buttons:
+            print_button.setVisible(is_cheques)
+            print_button.setEnabled(bool(to_deposit) and not self._is_read_only)
+            if print_button.property("kind") != kind:
+                theme.set_prop(print_button, kind=kind)
+                set_icon(print_button, "printer")
+        if (batch.deposit_slips, waiting.kept, batch.on) != self._listed:
+            self._listed = (batch.deposit_slips, waiting.kept, batch.on)
+            clear_layout(self._held_list)
+            for cheque in waiting.kept[:_MAX_HELD_CHEQUES]:
+                self._held_list.addWidget(self._build_held_cheque_line(cheque, batch))
+            if more := len(waiting.kept[_MAX_HELD_CHEQUES:]):
+                self._held_list.addWidget(label(_("And {count} later: see “Payments”.", count=more), "small"))
+            clear_layout(self._deposit_slips)
+            for deposit_slip in batch.deposit_slips:
+                self._deposit_slips.addWidget(self._build_deposit_slip_line(deposit_slip, batch))
+
+    def _build_deposit_slip_line(self, deposit_slip: DepositSlipRow, batch: PaymentBatchDetail) -> QWidget:
+        count = ngettext("{count} cheque", "{count} cheques", deposit_slip.cheque_count)
+        text = " · ".join(
+            (
+                format_short_day_month(deposit_slip.deposited_on, batch.on),
+                count,
+                format_money(deposit_slip.total, batch.currency),
+            )
+        )
+        reprint = icon_button(
+            "printer", format_reprint_label(deposit_slip), on=partial(self.reprint_requested.emit, deposit_slip)
+        )
+        title = row(label(deposit_slip.number, "medium"), None, spacing=8)
+        layout = row((column(title, ElidedLabel(text, "small"), spacing=0), 1), reprint, spacing=2)
+        if deposit_slip.is_matched:
+            title.insertWidget(1, credited := label(pgettext("slip", "Credited"), "small"))
+            theme.set_prop(credited, tone="ok")
+        elif not self._is_read_only:
+            layout.addWidget(
+                icon_button(
+                    "undo", format_undo_deposit_label(deposit_slip), on=partial(self.undo_requested.emit, deposit_slip)
+                )
+            )
+        return wrap_layout(layout)
+
+    def _build_held_cheque_line(self, cheque: HeldCheque, batch: PaymentBatchDetail) -> QWidget:
+        detail = label(format_held_cheque(cheque, batch.on, batch.currency), "small", wrap=True)
+        theme.set_prop(detail, tone="warn" if cheque.spare or cheque.until <= batch.on else "")
+        see = button(_("See"), "link", on=partial(self.payment_requested.emit, cheque.number))
+        texts = column(ElidedLabel(cheque.name, "medium"), detail, spacing=0)
+        return wrap_layout(row((texts, 1), with_accessible_name(see, f"{see.text()}, {cheque.name}")))
+
+    def fill_menu(self, menu: QMenu) -> None:
+        """Add to a menu the held cheques and deposit slip actions that do not fit in the bar."""
+        if (batch := self._batch) is None:
+            return
+        menu.addSeparator()
+        for cheque in batch.waiting.kept[:_MAX_HELD_CHEQUES]:
+            text = f"{cheque.name} · {format_held_cheque(cheque, batch.on, batch.currency)}"
+            menu.addAction(text, partial(self.payment_requested.emit, cheque.number))
+        for deposit_slip in batch.deposit_slips:
+            menu.addSeparator()
+            menu.addAction(format_reprint_label(deposit_slip), partial(self.reprint_requested.emit, deposit_slip))
+            if not deposit_slip.is_matched and not self._is_read_only:
+                menu.addAction(format_undo_deposit_label(deposit_slip), partial(self.undo_requested.emit, deposit_slip))
+
+
+def format_reprint_label(deposit_slip: DepositSlipRow) -> str:
+    return _("Print {number} again", number=deposit_slip.number)
+
+
+def format_undo_deposit_label(deposit_slip: DepositSlipRow) -> str:
+    return _("Undo the slip {number}", number=deposit_slip.number)
+
+
+def _format_waiting_cheques(waiting: UndepositedCheques, batch: PaymentBatchDetail) -> str:
+    day = format_short_day_month(waiting.since or batch.on, batch.on)
+    return ngettext("{count} cheque waits since {day}", "{count} cheques wait since {day}", len(waiting.ids), day=day)

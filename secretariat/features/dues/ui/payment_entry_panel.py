@@ -1,0 +1,364 @@
+"""Show the side panel for entering one payment, with the treasurer's to-do list below."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import uuid4
+
+from PySide6.QtCore import QStringListModel, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QLineEdit, QVBoxLayout, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.money import get_currency
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rows import PaymentDraft
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.service.payments import build_balance_changed_error
+from secretariat.features.dues.ui.payment_allocation_card import AllocationCard
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    KeyCap,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    set_layout_spacing,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_COMPACT_HEIGHT = 480
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TreasurerTask:
+    """Hold one item of the treasurer's to-do list."""
+
+    icon: str
+    tone: str
+    title: str
+    detail: str
+    verb: str
+    call: Callable[[], Any]
+
+
+class PaymentMethodSelector(SegmentedControl):
+    """Choose a payment method with segmented buttons."""
+
+    value_changed = Signal(object)
+
+    def __init__(self, *, stretch: bool = True) -> None:
+        super().__init__(
+            [
+                (PaymentMethod.TRANSFER, pgettext("means", "Transfer")),
+                (PaymentMethod.CHEQUE, pgettext("means", "Cheque")),
+                (PaymentMethod.CARD, pgettext("means", "Card")),
+                (PaymentMethod.DEBIT, pgettext("means", "Debit")),
+                (PaymentMethod.CASH, pgettext("means", "Cash")),
+            ],
+            name=pgettext("payment", "Means"),
+            stretch=stretch,
+        )
+        self.chosen.connect(lambda key: self.value_changed.emit(PaymentMethod(key)))
+
+    def value(self) -> PaymentMethod:
+        return PaymentMethod(self.current())
+
+    def set_value(self, method: Any) -> None:
+        """Select a payment method; None is ignored."""
+        if method is not None:
+            self.choose(PaymentMethod(method))
+
+
+class PaymentPanel(SidePanel):
+    """Enter a payment for the member selected in a list; ``recorded`` carries the command."""
+
+    recorded = Signal(object)
+    payer_chosen = Signal(int)
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(SIDE_PANEL_WIDTH, parent=parent)
+        self._context = context
+        self._draft: PaymentDraft | None = None
+        self._edited_keys: set[str] = set()
+        self._today = date.today()
+        self._operation = uuid4().hex  # idempotency key of the payment being entered
+        self._title = label(_("Record a payment"), "sub")
+        self._heading = row(4, self._title, None, spacing=4)
+        self.set_head((self._heading, 1))
+        self.payer = PayerEdit()
+        self.amount = MoneyEdit()
+        self.paid_on = DateEdit(DateTense.PAST, today=lambda: self._today)
+        self.method = PaymentMethodSelector()
+        self.cheque = QLineEdit()
+        self.bank = QLineEdit()
+        self._banks = QStringListModel(self)
+        self.reference = QLineEdit()
+        self.allocation = AllocationCard()
+        self.strip = ResultStrip("bad")
+        self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
+        self.form = self._build_form()
+        for widget in (self.form, self.record):
+            widget.setEnabled(not context.opened.store.is_read_only)
+        self._tasks = QVBoxLayout()
+        self._task_rows: list[_TaskRow] = []
+        self._build()
+        self._connect()
+
+    def _build_form(self) -> FormWidget:
+        form = FormWidget()
+        form.add("party_id", _("Member"), self.payer, missing=_("Choose who pays."))
+        form.add("amount", pgettext("payment", "Amount"), self.amount, 6, missing=_("Type the amount received."))
+        form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Type the day on which it was received."))
+        form.add("method", pgettext("payment", "Means"), self.method)
+        form.add("cheque_number", _("Cheque n°"), self.cheque, 6)
+        self.bank.setCompleter(make_completer(self._banks, self, _("Banks met before")))
+        form.add("bank", _("Bank"), self.bank, 6)
+        form.add("reference", _("Reference of the payment (if any)"), self.reference)
+        return form
+
+    def _build(self) -> None:
+        entry = self._entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
+        self._record_row = wrap_layout(row(self.record, KeyCap("Ctrl+Return"), None, spacing=8))
+        # The button stays above the dues so that it does not move between consecutive cheques.
+        entry.add(self.form, self._record_row, self.strip, self.allocation)
+        self.add_section(entry, rule=False)
+        tasks = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
+        tasks.add(label(_("To do for the treasurer"), "strong"))
+        set_layout_spacing(self._tasks, spacing=8)
+        tasks.add(self._tasks)
+        self.tasks_section = tasks
+        self.add_section(tasks)
+        self.body.add(None)
+        # A vertical bar takes its place from the margin at the right, not from the fields.
+        self.scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self._show_method_fields(self.method.value())
+        self.strip.set_result("bad", "")
+
+    def _connect(self) -> None:
+        self.form.changed.connect(self._on_field_changed)
+        self.form.submitted.connect(self.submit)
+        self.method.value_changed.connect(self._show_method_fields)
+        self.payer.value_changed.connect(self._on_payer_changed)
+        self.allocation.changed.connect(lambda: self.strip.set_result("bad", ""))
+
+    # Updates from the page
+
+    def set_today(self, today: date) -> None:
+        """Set today's date, which also fills an empty payment date."""
+        self._today = today
+        if self.paid_on.value() is None:
+            self.paid_on.set_value(today)
+
+    def set_draft(self, draft: PaymentDraft) -> None:
+        """Start a member's payment with the expected amount, or restore its saved draft.
+
+        If the member was changed in the form itself, the input is kept.
+        """
+        if self._draft is not None and self._draft.party_id == draft.party_id:
+            self._refresh_draft(self._draft, draft)
+            return
+        if self._edited_keys and self.payer.value() == draft.party_id:
+            if self._draft is not None:
+                self._context.drafts.discard(_get_draft_key(self._draft.party_id))  # wrong member
+            self._apply_draft(draft)
+            return
+        self.keep_draft()
+        self._draft, self._operation = draft, uuid4().hex
+        self._edited_keys.clear()
+        self.payer.show_payer(draft.party_id, draft.name, draft.number)
+        self.amount.set_currency(get_currency(draft.currency))
+        self.amount.set_value(draft.expected or None)
+        self.cheque.clear()
+        self.reference.clear()
+        self._banks.setStringList(list(draft.banks))
+        for field in self.form.fields.values():
+            field.set_state("")
+        self.strip.set_result("bad", "")
+        saved = self._context.drafts.get(_get_draft_key(draft.party_id))
+        if saved is not None:
+            self.form.restore_draft(saved)
+            self._edited_keys.update(saved)
+        self.allocation.set_draft(draft)
+        self.allocation.set_amount(self.amount.value())
+
+    def _refresh_draft(self, before: PaymentDraft, draft: PaymentDraft) -> None:
+        """Update the same member's open dues, keeping user input and updating a suggested amount."""
+        if draft == before:
+            return
+        self._apply_draft(draft)
+        if self._edited_keys and draft.owed != before.owed:
+            self.strip.set_result("warn", str(build_balance_changed_error(draft.name, draft.owed, draft.currency)))
+
+    def _apply_draft(self, draft: PaymentDraft) -> None:
+        self._draft = draft
+        if "amount" not in self._edited_keys:
+            self.amount.set_value(draft.expected or None)
+        self.allocation.set_draft(draft)
+        self.allocation.set_amount(self.amount.value())
+
+    def set_tasks(self, tasks: Sequence[TreasurerTask]) -> None:
+        """Show the treasurer's to-do list, or hide it if it is empty."""
+        if [(task.icon, task.tone, task.verb) for task in tasks] != [
+            task_row.appearance for task_row in self._task_rows
+        ]:
+            clear_layout(self._tasks)
+            self._task_rows = [_TaskRow(task) for task in tasks]
+            for task_row in self._task_rows:
+                self._tasks.addWidget(task_row)
+        for task_row, task in zip(self._task_rows, tasks, strict=True):
+            task_row.show_task(task)
+        self.tasks_section.setVisible(bool(tasks))
+
+    def begin_entry(self) -> None:
+        """Focus the member field, or the amount if a member is chosen."""
+        self.form.focus("party_id" if self.payer.value() is None else "amount")
+
+    def reset_form(self) -> None:
+        """Clear the form and the member, keeping the payment method and date."""
+        self.keep_draft()
+        self._draft, self._operation = None, uuid4().hex
+        self._edited_keys.clear()
+        self.payer.set_value(None)
+        self.amount.set_value(None)
+        for edit in (self.cheque, self.bank, self.reference):
+            edit.clear()
+        self.allocation.set_draft(None)
+        for field in self.form.fields.values():
+            field.set_state("")
+        self.strip.set_result("bad", "")
+        self.form.focus("party_id")
+
+    def clear_after_recording(self) -> None:
+        """Discard the draft and clear the form, so that the payment cannot be recorded twice."""
+        if self._draft is not None:
+            self._context.drafts.discard(_get_draft_key(self._draft.party_id))
+        self._edited_keys.clear()
+        self.reset_form()
+
+    @property
+    def party_id(self) -> int | None:
+        """Return the id of the member whose payment is being entered, or None."""
+        return self._draft.party_id if self._draft is not None else None
+
+    def keep_draft(self) -> None:
+        """Save the input as a draft for the member, so that leaving loses nothing."""
+        if self._draft is not None and self._edited_keys:
+            proposed = {"party_id", "amount"} - self._edited_keys
+            values = {key: value for key, value in self.form.get_raw_input().items() if key not in proposed}
+            self._context.drafts.save(_get_draft_key(self._draft.party_id), values)
+
+    def show_error(self, error: UserError) -> None:
+        """Show why the payment was rejected, beside the field concerned if there is one."""
+        if show_field_errors(self.form, error):
+            self.form.focus(self.form.invalid_keys()[0])
+        else:
+            self.strip.set_result("bad", str(error))
+
+    # User actions
+
+    def submit(self) -> None:
+        """Validate the form and emit ``recorded`` with the payment command."""
+        if not self.record.isEnabled():
+            return
+        command = build_command_from_form(self.form, self._build_command, on_refused=self.show_error)
+        if command is not None:
+            self.recorded.emit(command)
+
+    def _build_command(self, values: dict[str, Any]) -> RecordPayment:
+        if self.allocation.excess > 0 and not self.allocation.keep_credit_box.isChecked():
+            self.allocation.keep_credit_box.setFocus()
+            raise UserError(N_("More than what is owed: lower the amount, or tick “keep as credit”."))
+        is_cheque = values["method"] is PaymentMethod.CHEQUE
+        return RecordPayment(
+            party_id=values["party_id"],
+            operation=self._operation,
+            paid_on=values["paid_on"],
+            amount=values["amount"],
+            method=values["method"],
+            cheque_number=values["cheque_number"] if is_cheque else "",
+            bank=values["bank"] if is_cheque else "",
+            reference="" if is_cheque else values["reference"],
+            allocation=self.allocation.get_manual_allocation(),
+            keep_credit=self.allocation.keep_credit_box.isChecked(),
+            owed=self._draft.owed if self._draft is not None else None,
+        )
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Move the record button beside the title in a short window, so that the dues stay visible."""
+        super().resizeEvent(event)
+        if (is_low := self.height() < _COMPACT_HEIGHT) != (self._heading.indexOf(self._record_row) >= 0):
+            self._title.setText(_("Payment") if is_low else _("Record a payment"))
+            if is_low:
+                self._heading.addWidget(self._record_row)
+            else:
+                self._entry.content.insertWidget(1, self._record_row)
+            set_layout_spacing(self._entry.content, 16, 0 if is_low else 4, 16, 14, spacing=6 if is_low else 12)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the payment on Ctrl+Enter, and keep it as a draft on Escape."""
+        if is_submit_key(event):
+            self.submit()
+            return
+        if event.key() == Qt.Key.Key_Escape:
+            self.keep_draft()
+        super().keyPressEvent(event)
+
+    def _on_field_changed(self, key: str) -> None:
+        if key != "party_id":
+            self._edited_keys.add(key)
+        if key == "amount":
+            self.allocation.set_amount(self.amount.value())
+        self.strip.set_result("bad", "")
+
+    def _show_method_fields(self, method: object) -> None:
+        is_cheque = method is PaymentMethod.CHEQUE
+        for key in ("cheque_number", "bank"):
+            self.form.fields[key].setVisible(is_cheque)
+        self.form.fields["reference"].setVisible(not is_cheque)
+
+    def _on_payer_changed(self, party_id: object) -> None:
+        if isinstance(party_id, int) and (self._draft is None or self._draft.party_id != party_id):
+            self.payer_chosen.emit(party_id)
+
+
+def _get_draft_key(party_id: int) -> str:
+    return f"payment:{party_id}"
+
+
+class _TaskRow(QWidget):
+    """Show one task; the widget is reused when only the figures change, as after each payment."""
+
+    def __init__(self, task: TreasurerTask) -> None:
+        super().__init__()
+        self._task, self.appearance = task, (task.icon, task.tone, task.verb)
+        self._button = button(task.verb, compact=True, on=self._on_clicked)
+        self._title, self._detail = label(task.title, "medium", wrap=True), label(task.detail, "small", wrap=True)
+        texts = column(self._title, self._detail, spacing=0)
+        self.setLayout(row(IconTile(task.icon, task.tone, 32), (texts, 1), self._button, spacing=10))
+
+    def show_task(self, task: TreasurerTask) -> None:
+        self._task = task
+        self._title.setText(task.title)
+        self._detail.setText(task.detail)
+        self._button.setAccessibleDescription(f"{task.title}. {task.detail}")
+
+    def _on_clicked(self) -> None:
+        self._task.call()

@@ -1,0 +1,381 @@
+"""Show the payments sub-tab: list payments, and cancel, reassign or refund them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QPoint, Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.routes import MemberRoute, SendReceiptsRoute
+from secretariat.features.dues.rows import PayerRow, PaymentRow
+from secretariat.features.dues.rows.scales import ScaleDetail
+from secretariat.features.dues.rules import ZERO, PaymentMethod
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
+from secretariat.features.dues.ui.due_and_payment_columns import (
+    DuesColumnContext,
+    build_payment_columns,
+    describe_payment_reversals,
+    format_payment_status,
+    get_payment_status_style,
+)
+from secretariat.features.dues.ui.due_and_payment_side_forms import (
+    build_assign_payment_form,
+    build_cancel_payment_form,
+    build_refund_form,
+)
+from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.filtered_list_card import FilteredListCard
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    button,
+    column,
+    fill_layout,
+    icon_button,
+    label,
+    row,
+    with_accessible_name,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
+
+
+class PaymentInspector(SidePanel):
+    """Show the details of one payment and its action buttons."""
+
+    cancel_requested = Signal()
+    assign_requested = Signal()
+    receipt_requested = Signal()
+    deposit_slip_requested = Signal()
+    refund_requested = Signal()
+    refund_removal_requested = Signal(int)
+    member_requested = Signal(int)
+    use_credit_requested = Signal(int)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(SIDE_PANEL_WIDTH, parent=parent)
+        self._row: PaymentRow | None = None
+        self.title = label("", "sub")
+        self.set_head(4, self.title, None)
+        self.pill = Pill()
+        self.amount = label("", "fig")
+        self.name = button("", "link", on=self._open_member)
+        self.lines = label("", "", wrap=True)
+        self.cancel = button(_("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit)
+        self.receipt = button(_("Write the receipt"), icon="mail", on=self.receipt_requested.emit)
+        self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
+        self.deposit_slip = button(_("Print its slip"), icon="printer", on=self.deposit_slip_requested.emit)
+        self.assign = button(_("Change the member…"), icon="people", on=self.assign_requested.emit)
+        self.refund = button(_("Refund the credit…"), icon="undo", on=self.refund_requested.emit)
+        self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
+        body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
+        self.edit_buttons = (self.assign, self.credit, self.refund, self.withdraw, self.cancel)
+        body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
+        body.add(*(row(widget, None) for widget in (self.receipt, self.deposit_slip, *self.edit_buttons)))
+        self.add_section(body, rule=False)
+        self.body.add(None)
+
+    def show_row(self, payment: PaymentRow, currency_code: str) -> None:
+        """Show a payment's details and the buttons that apply to it."""
+        self._row = payment
+        self.title.setText(payment.number)
+        self.pill.set_state(format_payment_status(payment), *get_payment_status_style(payment))
+        self.amount.setText(format_money(payment.amount, currency_code))
+        self.name.setText(f"{payment.name} · {payment.member_number}".strip(" ·"))
+        details = [
+            _(
+                "Received on {day}, {means}",
+                day=format_short_date(payment.paid_on),
+                means=_(PAYMENT_METHOD_LABELS[payment.method]),
+            )
+        ]
+        if payment.cheque_number or payment.bank:
+            details.append(_("Cheque n° {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
+        if payment.reference:
+            details.append(_("Reference: {reference}", reference=payment.reference))
+        if payment.kept_until:
+            details.append(_("Kept until {day}, not received yet", day=format_short_date(payment.kept_until)))
+        if payment.deposit_slip:
+            details.append(_("Brought to the bank on the slip {number}", number=payment.deposit_slip))
+        if payment.allocated_to:
+            details.append(_("Allocated to {references}", references=payment.allocated_to))
+        if payment.credit:
+            details.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
+        if payment.note:
+            details.append(payment.note)
+        self.lines.setText("\n".join((*details, *describe_payment_reversals(payment, currency_code))))
+        self.name.setEnabled(payment.party_id is not None)
+        self.deposit_slip.setVisible(payment.slip_id is not None)
+        self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
+        self.assign.setVisible(not self.cancel.isHidden())
+        self.refund.setVisible(bool(payment.credit) and payment.is_received)
+        self.withdraw.setVisible(bool(payment.refunds))
+        self.receipt.setVisible(payment.is_received and payment.party_id is not None)
+        self.credit.setVisible(bool(payment.credit) and payment.is_received and payment.party_id is not None)
+
+    def _open_member(self) -> None:
+        if self._row is not None and self._row.party_id is not None:
+            self.member_requested.emit(self._row.party_id)
+
+    def _withdraw(self) -> None:
+        if self._row is not None and self._row.refunds:
+            self.refund_removal_requested.emit(self._row.refunds[-1].id)
+
+    def _use_credit(self) -> None:
+        if self._row is not None and self._row.party_id is not None:
+            self.use_credit_requested.emit(self._row.party_id)
+
+
+class PaymentsView(QWidget):
+    """List the payments, latest first."""
+
+    record_requested = Signal()
+    print_requested = Signal()
+    export_requested = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._app = context.opened
+        self.column_context = DuesColumnContext()
+        method_filters = [
+            (
+                str(method),
+                _(PAYMENT_METHOD_LABELS[method]),
+                lambda row, method=method: row.method is method and not row.cancelled_on,
+            )
+            for method in PaymentMethod
+        ]
+        self.list = FilteredListCard(
+            build_payment_columns(self.column_context),
+            (
+                ("all", pgettext("payments", "All"), lambda row: True),
+                *method_filters,
+                ("held", pgettext("payment", "To be banked"), lambda row: row.is_waiting or row.kept_until is not None),
+                ("credit", pgettext("payments", "With credit"), lambda row: row.credit > 0),
+                ("cancelled", pgettext("payments", "Cancelled"), lambda row: row.cancelled_on is not None),
+            ),
+            hint=_("Member, amount, day, cheque"),
+            name=_("Payments"),
+            nothing=_("No payment in this state"),
+            many_chips=True,
+        )
+        self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=168)
+        self._rows: Sequence[PaymentRow] = ()
+        self.inspector = PaymentInspector()
+        self.live = LiveQuery(self, context, self._load, self._show)
+        self._build()
+        self._connect()
+
+    def _build(self) -> None:
+        empty = EmptyState("euro", _("No payment yet"), _("Cheques, transfers and cash are typed one after the other."))
+        make_entry_button = partial(button, _("Type payments"), "primary", icon="plus", on=self.record_requested.emit)
+        self.entry_button, empty_button = make_entry_button(), make_entry_button()
+        empty.set_actions([empty_button])
+        for widget in (self.entry_button, empty_button, *self.inspector.edit_buttons):
+            widget.setEnabled(not self._app.store.is_read_only)
+        self.list.bar.insertWidget(1, self.year)
+        fill_layout(
+            self.list.bar,
+            icon_button("download", _("Export"), on=self.export_requested.emit),
+            icon_button("printer", _("Print the list"), on=self.print_requested.emit),
+            self.entry_button,
+        )
+        self._split = ListWithSidePanel(self.list, empty=empty, record=self.inspector)
+        self.setLayout(column(self._split, spacing=0))
+
+    def _connect(self) -> None:
+        table = self.list.table
+        table.current_changed.connect(self._on_current_changed)
+        self._split.track_selection(table)
+        table.remove_requested.connect(lambda _rows: self.cancel_current())
+        table.menu_requested.connect(self._show_menu)
+        table.notes = lambda rows: self.list.build_print_notes(
+            *self._get_year_note(), self._format_received_total(rows)
+        )
+        self.year.activated.connect(lambda _index: self._show_rows())
+        self.list.shown_changed.connect(self._update_totals)
+        self.inspector.cancel_requested.connect(self.cancel_current)
+        self.inspector.assign_requested.connect(self.assign_current)
+        self.inspector.refund_requested.connect(self._refund_current)
+        self.inspector.refund_removal_requested.connect(self._withdraw_refund)
+        self.inspector.receipt_requested.connect(self.write_receipts)
+        self.inspector.deposit_slip_requested.connect(self._print_deposit_slip)
+        self.inspector.closed.connect(self._split.hide_panel)
+        self.inspector.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
+        self.inspector.use_credit_requested.connect(self._use_credit)
+
+    def _load(self, app: Application) -> tuple[tuple[PaymentRow, ...], ScaleDetail, date]:
+        return app.dues.payments(), app.dues.scale_detail(), self._context.today()
+
+    def _show(self, loaded: tuple[tuple[PaymentRow, ...], ScaleDetail, date]) -> None:
+        rows, scale, today = loaded
+        self.column_context.currency, self.column_context.today = scale.currency, today
+        self._rows, years = rows, sorted({payment.paid_on.year for payment in rows}, reverse=True)
+        self.year.set_options([(0, _("Every year")), *((year, _("Paid in {year}", year=year)) for year in years)])
+        self.year.set_value(self.year.value() or 0)
+        self.year.setVisible(len(years) > 1)
+        self._show_rows()
+        self._split.set_empty(not rows)
+
+    def _show_rows(self) -> None:
+        year = self.year.value()
+        self.list.set_rows([payment for payment in self._rows if payment.paid_on.year == year] if year else self._rows)
+        self.list.hide_unused_filters([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
+        self._update_inspector(self.list.table.current_row())
+
+    def _get_year_note(self) -> tuple[str, ...]:
+        return (self.year.currentText(),) if self.year.value() else ()
+
+    def show_all(self) -> None:
+        """Clear all filters to show the payments of every year."""
+        self.list.clear_filters()
+        if self.year.value():
+            self.year.set_value(0)
+            self._show_rows()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self.list, self._split.side]
+
+    def on_escape(self) -> bool:
+        """Close the form, else clear the search, else close the panel; return whether Escape was used."""
+        if self._split.form() is not None:
+            self._leave_form()
+        elif self.list.search.text():
+            self.list.search.clear()
+        elif self._split.is_panel_shown:
+            self._split.hide_panel()
+        else:
+            return False
+        return True
+
+    def write_receipts(self) -> None:
+        """Open the receipts of the chosen payments, to send or to print."""
+        rows = self.list.table.selected_rows() or filter(None, [self.list.table.current_row()])
+        if ids := tuple(row.id for row in rows if row.is_received):
+            self._context.go_to(SendReceiptsRoute(ids))
+
+    def _print_deposit_slip(self) -> None:
+        if (payment := self.list.table.select_action_row()) is not None and payment.slip_id is not None:
+            print_deposit_slip(self._context, self, payment.slip_id, payment.deposit_slip)
+
+    def cancel_current(self) -> None:
+        """Ask for the reason, then cancel the chosen payment."""
+        payment = self.list.table.select_action_row()
+        if payment is None or payment.cancelled_on is not None or not self.inspector.cancel.isEnabled():
+            return
+        form = build_cancel_payment_form(
+            payment, self.column_context.currency, self.column_context.today, self._context.drafts
+        )
+        self._open_form(form, self._app.dues.cancel_payment)
+
+    def assign_current(self) -> None:
+        """Open the form that assigns the selected payment to another member."""
+        payment = self.list.table.select_action_row()
+        if payment is None or self.inspector.assign.isHidden() or not self.inspector.assign.isEnabled():
+            return
+
+        def open_form(payers: Sequence[PayerRow]) -> None:
+            if (current := self.list.table.select_action_row()) is not None and current.id == payment.id:
+                form = build_assign_payment_form(current, payers, self.column_context.currency, self._context.drafts)
+                self._open_form(form, self._app.dues.assign_payment)
+
+        act(self._context, lambda _progress: self._app.dues.payers(), on_done=open_form, owner=self)
+
+    def _refund_current(self) -> None:
+        if (payment := self.list.table.select_action_row()) is not None:
+            form = build_refund_form(
+                payment, self.column_context.currency, self.column_context.today, self._context.drafts
+            )
+            self._open_form(form, self._app.dues.refund_credit)
+
+    def _open_form(self, form: SideForm, record: Callable[[Any], object]) -> None:
+        def submit(command: object) -> None:
+            submit_form_command(
+                self._context,
+                form.form,
+                command,
+                record,
+                on_done=lambda _result: form.discard(),
+                on_refused=form.show_error,
+                owner=form,
+            )
+
+        self._split.open_form(form)
+        form.closed.connect(self._leave_form)
+        form.recorded.connect(submit)
+
+    def _leave_form(self) -> None:
+        self.list.table.setFocus()
+        self._split.leave_form()
+
+    def _withdraw_refund(self, refund_id: int) -> None:
+        act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
+
+    def offer_cancellation(self, payment_id: int) -> None:
+        """Select a payment and open the form that cancels it."""
+        if self.list.table.select_id(payment_id):
+            self.cancel_current()
+
+    def _use_credit(self, party_id: int) -> None:
+        app = self._app
+
+        def on_done(used: Decimal) -> None:
+            if not used:
+                self._context.notify(_("This member owes nothing now: the credit stays theirs."))
+
+        act(self._context, lambda _progress: app.dues.use_credit(party_id), on_done=on_done, owner=self)
+
+    def _on_current_changed(self, payment: PaymentRow | None) -> None:
+        self._update_inspector(payment)
+        if payment is not None:
+            self._split.show_record()
+
+    def _update_inspector(self, payment: PaymentRow | None) -> None:
+        if payment is not None:
+            self.inspector.show_row(payment, self.column_context.currency)
+
+    def _show_menu(self, position: QPoint, _rows: object) -> None:
+        payment = self.list.table.current_row()
+        if payment is None:
+            return
+        menu, party_id = PlainMenu(self), payment.party_id
+        if payment.is_received:
+            menu.addAction(_("Write the receipt"), self.write_receipts)
+        if payment.cancelled_on is None and self.inspector.cancel.isEnabled():
+            if not payment.refunds:
+                menu.addAction(_("Change the member…"), self.assign_current)
+            menu.addAction(_("Cancel the payment…"), self.cancel_current)
+        if party_id is not None:
+            menu.addAction(_("Open the member"), lambda: self._context.go_to(MemberRoute(party_id)))
+        menu.popup(position)
+
+    def _update_totals(self) -> None:
+        rows = self.list.table.selected_rows()
+        if len(rows) < 2:
+            rows, total = self.list.model.shown_rows(), self.list.get_total_if_filtered()
+            count_text = (
+                ngettext("{count} payment of {total}", "{count} payments of {total}", len(rows), total=total)
+                if total
+                else ngettext("{count} payment", "{count} payments", len(rows))
+            )
+        else:
+            count_text = ngettext("{count} payment selected", "{count} payments selected", len(rows))
+        self.list.footer.set_texts(count_text, self._format_received_total(rows))
+
+    def _format_received_total(self, rows: Sequence[PaymentRow]) -> str:
+        received = sum((payment.received for payment in rows), start=ZERO)
+        return _("received {amount}", amount=format_money(received, self.column_context.currency))

@@ -1,0 +1,396 @@
+"""Show the scale sub-tab: choose a dues scale, edit its amounts and see its forecast income."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+from pathlib import Path
+
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import StaleRecordError, UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _
+from secretariat.core.money import get_currency
+from secretariat.core.progress import Progress
+from secretariat.core.routes import HeadcountsRoute, UndatedMembersRoute
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
+from secretariat.features.dues.rows import ScaleRow
+from secretariat.features.dues.rows.scales import ForecastDetail, ScaleDetail
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
+from secretariat.features.dues.ui.scale_adoption_status import ScaleAdoptionStatus
+from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor
+from secretariat.features.dues.ui.scale_bracket_editor import ScaleCategoryCard
+from secretariat.features.dues.ui.scale_editor_layout import ScaleFrame
+from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
+from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget
+
+_FORECAST_DELAY_MS, _BUSY_DELAY_MS = 200, 600
+
+
+class ScaleView(QWidget):
+    """Choose and edit a dues scale; one that a campaign has used can only be viewed and duplicated."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._app = context.opened
+        self._detail: ScaleDetail | None = None
+        self._current_scale: ScaleRow | None = None
+        self._is_dirty = False
+        self._was_validated = False
+        self._next_scale_id: int | None = None
+        self._initial_amounts: Amounts = ((), ())
+        self._forecast: ForecastDetail | None = None
+        self.form = FormWidget()
+        self.name = QLineEdit()
+        self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
+        self.prorata = ComboField()
+        self.strip = ResultStrip("info")
+        self.amounts, self.vote = ScaleAmountsEditor(self.prorata), ScaleAdoptionStatus(context)
+        # Unsaved input is kept when the scales are reloaded.
+        self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
+        self._forecast_query = LiveQuery(self, context)
+        self._forecast_timer = make_debounce_timer(self, _FORECAST_DELAY_MS, self._request_forecast)
+        self._build()
+        self._busy_timer = make_debounce_timer(self, _BUSY_DELAY_MS, self.frame.mark_totals_outdated)
+        self._connect()
+
+    def _build(self) -> None:
+        self.form.add("name", _("Name of the scale"), self.name, 3, missing=_("Give the scale a name."))
+        self.form.add("effective_on", _("In force from"), self.effective_on, 3, missing=_("Type its first day."))
+        self.form.add("prorata", _("Who joins during the year pays"), self.prorata, 6)
+        self.prorata.set_options([(method, _(text)) for method, text in PRORATA_LABELS.items()])
+        head = CardPanel(margins=(16, 10, 16, 12))
+        head.add(self.form)
+        body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
+        body.add(self.strip, head, self.amounts, None)
+        self.frame = ScaleFrame(body, head, self.vote)
+        self.setLayout(column(self.frame, spacing=0))
+
+    def _connect(self) -> None:
+        frame, go = self.frame, self._context.go_to
+        self.form.changed.connect(lambda _key: self._on_edited())
+        self.form.submitted.connect(self.save)
+        self.name.textChanged.connect(frame.set_draft_name)
+        self.amounts.changed.connect(self._on_edited)
+        self.amounts.complete_requested.connect(lambda: go(UndatedMembersRoute()))
+        frame.chosen.connect(self._choose)
+        frame.new_requested.connect(self.new_record)
+        frame.save_requested.connect(self.save)
+        frame.delete_requested.connect(self.remove)
+        frame.copy_requested.connect(self.duplicate)
+        frame.print_requested.connect(self.print_handout)
+        frame.panel.list_requested.connect(self.show_member_comparison)
+        frame.panel.headcounts_requested.connect(lambda: go(HeadcountsRoute()))
+
+    @property
+    def cards(self) -> list[ScaleCategoryCard]:
+        return self.amounts.cards
+
+    @property
+    def save_button(self) -> QPushButton:
+        return self.frame.save_button
+
+    # Reading
+
+    def _show_detail(self, detail: ScaleDetail) -> None:
+        self._detail = detail
+        self._show_list()
+        if self._is_dirty:
+            return
+        scale_id = (
+            self._next_scale_id
+            if self._next_scale_id is not None
+            else self._current_scale.id
+            if self._current_scale is not None
+            else None
+        )
+        self._next_scale_id = None
+        selected = next((scale for scale in detail.scales if scale.id == scale_id), None)
+        if selected is None and detail.scales:
+            selected = detail.scales[0]
+        if selected is None:
+            self.new_record()
+        else:
+            self._open_scale(selected)
+
+    def _show_list(self) -> None:
+        assert self._detail is not None
+        self.frame.show_scales(self._detail.scales, self._current_scale)
+
+    def _choose(self, scale: ScaleRow) -> None:
+        if self._confirm_discard():
+            self._open_scale(scale)
+        else:
+            self._show_list()
+
+    def _confirm_discard(self) -> bool:
+        """Return whether there are no unsaved edits or the user agrees to discard them."""
+        if not self._is_dirty or not (self.form.build_draft() or self.amounts.value() != self._initial_amounts):
+            return True
+        return self._context.ask(
+            self,
+            _("Forget what was typed in “{name}”?", name=self.name.text()),
+            _("It is not recorded yet."),
+            verb=_("Forget it"),
+        )
+
+    # Editing
+
+    def new_record(self) -> None:
+        """Start a scale from the amounts of the latest one, or with one amount per category."""
+        if self._detail is None or not self._confirm_discard():
+            return
+        latest = self._detail.scales[0] if self._detail.scales else None
+        if latest is not None:
+            self._begin_copy(latest)
+            return
+        lines = tuple(
+            ScaleLineRow(category_id=category.id, category=category.name, amount=Decimal(-1))
+            for category in self._detail.categories
+            if not category.is_honorary
+        )
+        self._begin_new_scale(self._context.today(), Prorata.NONE, (lines, ()))
+
+    def duplicate(self) -> None:
+        """Start a new scale from the one shown."""
+        if self._current_scale is not None and self._confirm_discard():
+            self._begin_copy(self._current_scale)
+
+    def _begin_copy(self, scale: ScaleRow) -> None:
+        """Start a copy of a scale for the first year that has neither a scale nor a campaign."""
+        detail = self._detail
+        assert detail is not None
+        called = (date(year, 12, 31) for other in detail.scales for year in other.years)
+        last = detail.get_membership_year(max((detail.scales[0].effective_on, *called)))
+        self._begin_new_scale(last.ends_on + timedelta(days=1), scale.prorata, (scale.lines, scale.reductions))
+
+    def _begin_new_scale(self, day: date, prorata: Prorata, amounts: Amounts) -> None:
+        """Start a new scale, effective from the start of the membership year that contains ``day``."""
+        assert self._detail is not None
+        self._current_scale, year = None, self._detail.get_membership_year(day)
+        self._show_list()
+        self._fill(_("Scale {year}", year=year.label), year.starts_on, prorata, amounts, is_used=False)
+        self._is_dirty = True
+        next((bracket.amount for bracket in self.amounts.rows()), self.name).setFocus()
+
+    def _open_scale(self, scale: ScaleRow) -> None:
+        self._current_scale = scale
+        self._is_dirty = False
+        amounts = (scale.lines, scale.reductions)
+        self._fill(scale.name, scale.effective_on, scale.prorata, amounts, is_used=bool(scale.years))
+        self._show_list()
+        if scale.years:
+            years = ", ".join(str(year) for year in scale.years)
+            self.strip.set_result(
+                "info",
+                _("This scale served to call {years}: its amounts no longer change.", years=years),
+                _("“+ New scale” copies the latest, to prepare another year."),
+            )
+
+    def _fill(self, name: str, effective_on: date, prorata: Prorata, amounts: Amounts, *, is_used: bool) -> None:
+        assert self._detail is not None
+        self._was_validated = False
+        self.strip.set_result("info", "")
+        self.form.set_values({"name": name, "effective_on": effective_on, "prorata": prorata})
+        for edit in (self.name, self.effective_on):
+            set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
+            edit.setReadOnly(is_used)
+        self.prorata.setEnabled(not is_used)
+        self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
+        self._initial_amounts = self.amounts.value()
+        self.frame.update_buttons(
+            is_saved=self._current_scale is not None, is_used=is_used, is_read_only=self._app.store.is_read_only
+        )
+        self._update_vote()
+        self._request_forecast()
+
+    def _on_edited(self) -> None:
+        self._is_dirty = True
+        self.amounts.validate(with_amounts=self._was_validated)
+        self._update_vote()
+        self._forecast_query.clear()  # a pending forecast would be for the old amounts
+        self._forecast_timer.start()
+
+    def _update_vote(self) -> None:
+        current = self._current_scale
+        is_changed = current is not None and (
+            self.amounts.value() != self._initial_amounts
+            or bool(self.form.build_draft().keys() - {"name", ORIGINAL_VALUES_KEY})
+        )
+        self.vote.show_scale(current, self.effective_on.value(), is_changed=is_changed)
+
+    # Forecast
+
+    def _request_forecast(self) -> None:
+        self._forecast_timer.stop()
+        lines, rules = self.amounts.value()
+        if find_bracket_errors(lines):
+            self._show_forecast(None)
+            return
+        draft = SimulateScale(
+            id=self._current_scale.id if self._current_scale is not None else None,
+            lines=lines,
+            reductions=rules,
+            effective_on=self.effective_on.value() or self._context.today(),
+        )
+        self._busy_timer.start()
+        self._forecast_query.set_query(lambda app: app.dues.simulate_scale(draft), self._show_forecast)
+
+    def _show_forecast(self, detail: ForecastDetail | None) -> None:
+        self._busy_timer.stop()
+        self._forecast = detail
+        self.amounts.show_forecast(detail)
+        self.frame.show_forecast(detail)
+
+    def show_member_comparison(self) -> None:
+        """Open the dialog that lists each member's dues under the amounts currently entered."""
+
+        def show() -> None:
+            if self._forecast is not None:
+                ScaleComparisonDialog(self, self._context, self._forecast).open()
+
+        if self._forecast_timer.isActive():
+            self._request_forecast()
+        self._forecast_query.call_when_loaded(show)
+
+    def print_handout(self) -> None:
+        """Preview and print the general meeting handout for the scale as entered, saved or not."""
+        from secretariat.features.dues.documents.scale_handout import build_scale_handout
+        from secretariat.pdf.letterhead_document_with_tables import write_table_document
+        from secretariat.ui.pdf_preview_and_printing import preview_print
+
+        if (command := self._build_command()) is None:
+            return
+        app, vote, today = self._app, self.vote.pill.text, self._context.today()
+
+        def write(target: Path, progress: Progress) -> int:
+            detail = app.dues.simulate_scale(copy_fields(SimulateScale, command))
+            head = build_letterhead(app.association.detail(), app.association.logo())
+            document = build_scale_handout(head, command, detail.forecast, get_currency(detail.currency), today, vote)
+            return write_table_document(target, document, progress=progress)
+
+        preview_print(self._context, self, write, title=command.name, file_name=f"{command.name}.pdf")
+
+    # Recording
+
+    def _build_command(self) -> SaveScale | None:
+        """Build the save command; if the input is invalid, focus the first error and return None."""
+        self._was_validated = True
+        invalid_field = self.amounts.validate(with_amounts=True)
+        if not self.form.validate_all():
+            self.form.focus(self.form.invalid_keys()[0])
+            return None
+        if invalid_field is not None:
+            invalid_field.setFocus()
+            return None
+        (lines, rules), current = self.amounts.value(), self._current_scale
+        try:
+            return SaveScale(
+                id=current.id if current is not None else None,
+                version=current.version if current is not None else None,
+                lines=lines,
+                reductions=rules,
+                resolution_id=self.vote.resolution.id if self.vote.resolution is not None else None,
+                **self.form.values(),
+            )
+        except UserError as error:
+            self._show_error(error)
+            return None
+
+    def save(self) -> None:
+        """Save the scale, or go to the first bracket to correct."""
+        if self.frame.can_save and (command := self._build_command()) is not None:
+            submit_form_command(
+                self._context,
+                self.form,
+                command,
+                self._app.dues.save_scale,
+                on_done=self._on_saved,
+                on_refused=self._show_error,
+                owner=self,
+            )
+
+    def _on_saved(self, scale_id: int) -> None:
+        self._is_dirty = False
+        self._next_scale_id = scale_id
+        self.live.reload()
+
+    def remove(self) -> None:
+        """Delete the displayed scale; the notification offers to undo this."""
+        if self._current_scale is None:
+            return
+        app, command = self._app, DeleteScale(id=self._current_scale.id, version=self._current_scale.version)
+        self._is_dirty = False
+        act(self._context, lambda _progress: app.dues.delete_scale(command), on_refused=self._show_error, owner=self)
+
+    def _show_error(self, failure: UserError) -> None:
+        if isinstance(failure, StaleRecordError):
+            act(self._context, lambda _progress: self._app.dues.scale_detail(), on_done=self._reapply_edits, owner=self)
+            return
+        field_errors = failure.errors if isinstance(failure, ValidationError) else {}
+        displayed = [
+            self.amounts.show_error(key, error) or self.form.set_error(key, str(error))
+            for key, error in field_errors.items()
+        ]
+        if not any(displayed):
+            self.strip.set_result("bad", str(failure))
+
+    def _reapply_edits(self, detail: ScaleDetail) -> None:
+        """Reapply the user's edits on top of a scale that someone else changed meanwhile."""
+        current, amounts, edits = self._current_scale, self.amounts.value(), self.form.build_draft()
+        amounts_changed = amounts != self._initial_amounts
+        self._detail = detail
+        stored = next((scale for scale in detail.scales if current is not None and scale.id == current.id), None)
+        if stored is None or stored.years:
+            self.strip.set_result("bad", str(StaleRecordError()))
+            return
+        self._open_scale(stored)
+        if amounts_changed:
+            self._fill(stored.name, stored.effective_on, stored.prorata, amounts, is_used=False)
+            self._initial_amounts = (stored.lines, stored.reductions)
+        self.form.restore_draft(edits)
+        self._on_edited()
+        self.strip.set_result(
+            "warn",
+            _("Somebody else changed this scale meanwhile: read it again, then save it."),
+            _("What you typed stands over what is recorded now."),
+        )
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self, self.frame.panel]
+
+    def on_escape(self) -> bool:
+        """Close the detail panel, else revert to the saved scale; return whether Escape was used."""
+        if self.frame.close_detail():
+            return True
+        if not self._is_dirty or self._current_scale is None:
+            return False
+        if self._confirm_discard():
+            self._open_scale(self._current_scale)
+        return True
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Save the scale on Ctrl+Enter."""
+        if is_submit_key(event):
+            self.save()
+            return
+        super().keyPressEvent(event)

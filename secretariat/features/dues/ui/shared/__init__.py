@@ -1,0 +1,1 @@
+"""Provide the payer picker that the screens of other features may use."""

@@ -1,0 +1,5 @@
+"""Manage events, registrations and attendance."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(package=__name__, depends_on=("accounting", "association", "dues", "mail", "members"))

@@ -1,0 +1,58 @@
+"""Export events as an iCalendar file."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, datetime, time, timedelta
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _
+from secretariat.features.events.models import Event
+from secretariat.features.events.queries import load_zone_and_currency
+from secretariat.features.events.rules import EventState, local_time_to_utc
+from secretariat.formats.icalendar_writer import CalendarEvent, write_calendar
+
+
+def load_calendar_events(session: Session, starts: date, ends: date) -> tuple[CalendarEvent, ...]:
+    """Load the calendar entries of the events that start in a date range, except drafts."""
+    zone, _currency = load_zone_and_currency(session)
+    query = (
+        select(Event)
+        .where(
+            Event.starts_at >= local_time_to_utc(starts, time(), zone),
+            Event.starts_at < local_time_to_utc(ends + timedelta(days=1), time(), zone),
+            Event.state != EventState.DRAFT,
+        )
+        .order_by(Event.starts_at, Event.id)
+    )
+    return tuple(build_calendar_event(event) for event in session.scalars(query))
+
+
+def build_calendar_event(event: Event) -> CalendarEvent:
+    """Convert an event to an iCalendar entry, marked cancelled if it is cancelled or postponed."""
+    zone = ZoneInfo(event.time_zone)
+    place = ", ".join(part for part in (event.place, event.address, f"{event.postcode} {event.city}".strip()) if part)
+    return copy_fields(
+        CalendarEvent,
+        event,
+        starts_at=_to_naive_local(event.starts_at, zone),
+        ends_at=_to_naive_local(event.ends_at, zone),
+        zone=event.time_zone,
+        place=place,
+        url=event.link,
+        is_cancelled=event.state in {EventState.CANCELLED, EventState.POSTPONED},
+    )
+
+
+def write_events_calendar(target: Path, events: Sequence[CalendarEvent]) -> None:
+    """Write the events to an iCalendar file atomically."""
+    write_calendar(target, events, name=_("Events"))
+
+
+def _to_naive_local(moment: datetime, zone: ZoneInfo) -> datetime:
+    return moment.astimezone(zone).replace(tzinfo=None)

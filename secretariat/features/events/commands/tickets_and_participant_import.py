@@ -1,0 +1,135 @@
+"""Define the commands to import participants, edit registrations, record payments and set ticket types."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.rules.participant_import.column_detection import ParticipantColumn
+from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
+from secretariat.features.events.rules.ticket_prices_and_balances import TicketType
+from secretariat.formats.table_types import ParsedTable
+
+_NEGATIVE = N_("A price cannot be negative.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantFile:
+    """Hold a parsed participants file and the role of each column; ``has_known_headers`` if the headers gave them."""
+
+    name: str
+    table: ParsedTable = field(repr=False)
+    held: tuple[ParticipantColumn, ...]
+    has_known_headers: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportParticipants:
+    """Register the people of a file, a pasted text or both; lines that still need a decision are skipped."""
+
+    event_id: int
+    file: ParticipantFile | None = None
+    text: str = ""
+    answers: ParticipantImportAnswers = field(default_factory=ParticipantImportAnswers)
+
+
+class RenameReason(enum.StrEnum):
+    """Reason for changing the name on the registration of a person from the directory."""
+
+    MISSPELT = "misspelt"
+    REPLACED = "replaced"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditRegistration:
+    """Update a registration that is still at ``version``; without ``price``, the event's price applies.
+
+    ``options`` are answers by question; empty ones are dropped. Raises ``ValidationError`` by field name.
+    """
+
+    registration_id: int
+    version: int
+    name: str
+    renaming: RenameReason | None = None
+    organisation_name: str = ""
+    email: str = ""
+    tariff: str = ""
+    options: Mapping[str, str] = field(default_factory=dict)
+    price: Decimal | None = None
+    note: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        if not any(char.isalpha() for char in self.name):
+            check.add_error("name", N_("Give the name of the person."))
+        check.parse("email", check_email)
+        if self.price is not None and self.price < 0:
+            check.add_error("price", _NEGATIVE)
+        answered = {
+            collapse_spaces(question): collapse_spaces(answer)
+            for question, answer in self.options.items()
+            if answer.strip()
+        }
+        object.__setattr__(self, "options", answered)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordTicketPayment:
+    """Record a payment for a registration, or a refund if ``is_refund``.
+
+    ``paid`` is the total received as last displayed. A probable duplicate is rejected unless ``is_another`` is set.
+    Raises ``ValidationError`` by field name.
+    """
+
+    registration_id: int
+    amount: Decimal
+    paid_on: date
+    method: PaymentMethod
+    is_refund: bool = False
+    paid: Decimal | None = None
+    is_another: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.amount <= 0:
+            check.add_error("amount", N_("Type an amount above zero."))
+        check.parse_choice("method", PaymentMethod)
+        check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetTicketTypes:
+    """Set an event's tariffs and options, and whether members with overdue dues pay guest prices at all events.
+
+    Raises ``ValidationError`` with keys such as ``name_0`` and ``price_0``, by index of the ticket type.
+    """
+
+    event_id: int
+    ticket_types: tuple[TicketType, ...]
+    late_pay_as_guests: bool
+    previous: tuple[tuple[TicketType, ...], bool] | None = None  # both values as last displayed
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        names = [name_key(ticket_type.name) for ticket_type in self.ticket_types]
+        for index, ticket_type in enumerate(self.ticket_types):
+            if not names[index] and ticket_type.price:
+                check.add_error(f"name_{index}", N_("Say what this price is for."))
+            elif names[index] and names[index] in names[:index]:
+                check.add_error(
+                    f"name_{index}", N_("“{name}” is there already: choose another name."), name=ticket_type.name
+                )
+            if ticket_type.price < 0:
+                check.add_error(f"price_{index}", _NEGATIVE)
+        check.finish()

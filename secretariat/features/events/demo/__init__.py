@@ -1,0 +1,1 @@
+"""Create the events of the demonstration."""

@@ -1,0 +1,126 @@
+"""Generate the event history that the demo report needs: attendance habits and two earlier years."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+from random import Random
+from zoneinfo import ZoneInfo
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.event_and_assembly_dates import compute_report_year, schedule_events
+from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.demo.current_year import DemoAttendee, build_series_event, estimate_max_attendance
+from secretariat.features.events.rules import EventKind, EventState, RegistrationState
+from secretariat.features.members.commands import NewMemberData
+
+_SEED = 39
+_EVENT_RATIOS = (1, 0.945, 0.86)
+"""Number of events relative to the report year, indexed by the number of years before it."""
+_NEVER, _SELDOM, _FAITHFUL, _EXCUSED = 0.12, 0.3, 0.75, 0.17
+_FEATURED_COUNT, _POOL_SIZE = 60, 600
+
+
+def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAttendee]) -> list[BulkEvent]:
+    """Reassign past registrations to regular attendees, so that some firms seldom or never attend.
+
+    The firms of board members keep their registrations.
+    """
+    random, affinity = Random(_SEED), _compute_affinities(guests)
+    faithful = [guest for guest in guests[:_POOL_SIZE] if affinity[guest.organisation_id] > _FAITHFUL]
+    others = [guest for guest in guests[:_POOL_SIZE] if affinity[guest.organisation_id] > _SELDOM]
+
+    def iter_registrations(event: BulkEvent) -> Iterator[BulkRegistration]:
+        registered_ids = {registration.person_id for registration in event.registrations}
+        for registration in event.registrations:
+            chance = affinity[registration.organisation_id or 0]
+            if chance < _NEVER or (chance < _SELDOM and random.random() < 0.8):
+                available = [guest for guest in faithful if guest.person_id not in registered_ids]
+                if available := available or [guest for guest in others if guest.person_id not in registered_ids]:
+                    guest = random.choice(available)
+                    registered_ids.add(guest.person_id)
+                    yield replace(registration, **guest._asdict())
+                    continue
+            yield registration
+
+    return [
+        replace(event, registrations=tuple(iter_registrations(event))) if event.state is EventState.HELD else event
+        for event in events
+    ]
+
+
+def restrict_to_commission(event: BulkEvent, commission: Sequence[DemoAttendee]) -> BulkEvent:
+    """Replace a commission event's attendees with the commission's members; return other events unchanged."""
+    if event.details.kind is not EventKind.COMMISSION:
+        return event
+    pairs = zip(event.registrations, commission, strict=False)
+    return replace(
+        event, registrations=tuple(replace(registration, **guest._asdict()) for registration, guest in pairs)
+    )
+
+
+def generate_past_events(
+    profile: DemoProfile, today: date, city: str, guests: Sequence[DemoAttendee], members: Sequence[NewMemberData]
+) -> list[BulkEvent]:
+    """Generate free, held events for the two previous years. Members who joined later attend only rarely."""
+    random, affinity = Random(_SEED), _compute_affinities(guests)
+    joined = {member.name: member.joined_on or date.max for member in members}
+    events: list[BulkEvent] = []
+    for years_back in (1, 2):
+        year = today.year - years_back
+        pool: list[DemoAttendee] = []
+        for guest in guests[:_POOL_SIZE]:
+            has_joined = joined.get(guest.organisation_name, date.max) < date(year, 5, 1)
+            pool += [guest] * _compute_draw_weight(
+                affinity[guest.organisation_id] - 0.04 * years_back, has_joined=has_joined
+            )
+        dates = schedule_events(profile, year, round(profile.events * _EVENT_RATIOS[compute_report_year(today) - year]))
+        events += (
+            _generate_event(random, profile, build_series_event(profile, series, day, city), rank, pool)
+            for rank, (day, series) in enumerate(dates)
+        )
+    return events
+
+
+def _compute_affinities(guests: Sequence[DemoAttendee]) -> dict[int, float]:
+    """Return each organisation's tendency to attend, from 0 to 1. Those featured in the demo do attend."""
+    random, featured_ids = Random(_SEED), {guest.organisation_id for guest in (*guests[:_FEATURED_COUNT], *guests[-3:])}
+    firms = sorted({guest.organisation_id for guest in guests})
+    return {firm: random.uniform(_SELDOM, 1) if firm in featured_ids else random.random() ** 1.3 for firm in firms}
+
+
+def _compute_draw_weight(affinity: float, *, has_joined: bool) -> int:
+    if not has_joined:
+        return int(affinity > _SELDOM)
+    return 0 if affinity < _NEVER else 1 if affinity < _SELDOM else 9 if affinity > _FAITHFUL - 0.08 else 5
+
+
+def _generate_event(
+    random: Random, profile: DemoProfile, details: EventFields, rank: int, pool: Sequence[DemoAttendee]
+) -> BulkEvent:
+    day, count = details.starts_on, round(estimate_max_attendance(profile, details) * random.uniform(0.55, 0.82))
+    attendees = list(dict.fromkeys(random.choices(pool, k=3 * count) if pool else ()))[:count]
+    begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
+    return BulkEvent(
+        details=details,
+        state=EventState.HELD,
+        registrations=tuple(_generate_registrations(random, attendees, begins)),
+        uid=f"demonstration-{day.year}-{rank:03d}@secretariat.example",
+    )
+
+
+def _generate_registrations(
+    random: Random, guests: Sequence[DemoAttendee], begins: datetime
+) -> Iterator[BulkRegistration]:
+    registered = begins - timedelta(days=random.randint(3, 20))
+    for guest in guests:
+        is_present = random.random() > _EXCUSED
+        yield copy_fields(
+            BulkRegistration,
+            guest,
+            state=RegistrationState.PRESENT if is_present else RegistrationState.EXCUSED,
+            registered_at=registered,
+            arrived_at=begins if is_present else None,
+        )

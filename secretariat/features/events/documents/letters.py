@@ -1,0 +1,92 @@
+"""Render the letters about an event."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_iban, format_money
+from secretariat.features.events.documents import format_event_dates, format_event_schedule, format_event_venue
+from secretariat.features.events.letter_templates import LINK
+from secretariat.features.events.rows import EventDetail, RegistrationRow
+from secretariat.features.events.rules import EventState, RegistrationState
+from secretariat.features.events.rules.ticket_prices_and_balances import ZERO
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee, MailAttachment
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.pdf.letter_content import LetterLink, LetterPart
+
+CALENDAR = "date"
+"""Enclosure key of the event's calendar file."""
+CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
+"""States of an event that will not take place as announced."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EventLetters(LetterCorrespondence):
+    """Render letters about an event; ``people`` are its registrations by party id, not addressed as members."""
+
+    event_detail: EventDetail
+    people: Mapping[int, RegistrationRow]
+    calendar: MailAttachment
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the remote attendance link, unless the person is waitlisted or the event is called off."""
+        person, link = self.people.get(addressee.party_id), self.event_detail.link
+        if placeholder != LINK or not link or (person is not None and person.state is RegistrationState.WAITING):
+            return None
+        return (
+            None
+            if self.event_detail.row.state in CALLED_OFF_STATES
+            else LetterLink(label=_("To take part remotely:"), address=link)
+        )
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return addressee.party_id not in self.people
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the merge values for the event and for the addressee's registration and balance."""
+        detail, event, person = self.event_detail, self.event_detail.row, self.people.get(addressee.party_id)
+        price = max(person.price - person.paid, ZERO) if person is not None else ZERO
+        reader = self.readers[addressee.party_id]
+        return {
+            "event": event.title,
+            "event_when": format_event_schedule(event),
+            "event_day": format_event_dates(event),
+            "event_place": format_event_venue(detail),
+            "event_link": bool(detail.link),
+            "event_description": detail.description,
+            "event_price": format_money(detail.member_price, detail.currency) if detail.member_price else "",
+            "event_places": str(event.capacity or ""),
+            "participant": (person or reader).name,
+            "price_account": self._format_price(person),
+            "how_to_pay": self._format_payment_instructions(),
+            "price_due": format_money(price, detail.currency) if price else "",
+            "is_waiting": person is not None and person.state is RegistrationState.WAITING,
+            "is_cancelled": event.state is EventState.CANCELLED,
+            "is_postponed": event.state is EventState.POSTPONED,
+        }
+
+    def _format_price(self, person: RegistrationRow | None) -> str:
+        """Format the price, with the amounts received and left if it is partly paid."""
+        currency = self.event_detail.currency
+        price, paid = (person.price, person.paid) if person is not None else (self.event_detail.member_price, ZERO)
+        if not 0 < paid < price:
+            return format_money(price, currency)
+        return _(
+            "{price}, of which {paid} received: {left} left to pay",
+            price=format_money(price, currency),
+            paid=format_money(paid, currency),
+            left=format_money(price - paid, currency),
+        )
+
+    def _format_payment_instructions(self) -> str:
+        association = self.stationery.association
+        if association.iban:
+            return _("by transfer (IBAN {iban})", iban=format_iban(association.iban))
+        return _("to the office of the association")
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        return (*super().build_enclosures(addressee, keys), *((self.calendar,) if CALENDAR in keys else ()))

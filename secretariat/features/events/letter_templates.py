@@ -1,0 +1,104 @@
+"""Define the letter templates and merge fields of events, and format event warnings."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_long_date, format_money
+from secretariat.features.events.rows.participant_import import ParticipantImportDetail
+from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+
+LINK = Placeholder(mark="[lien]", label=N_("Video link"), origin=N_("taken from the event"))
+_FIELDS = add_common_fields(
+    {
+        "event": MergeField(label=N_("Title of the event")),
+        "event_when": MergeField(label=N_("Day and hours of the event")),
+        "event_day": MergeField(label=N_("Day of the event")),
+        "event_place": MergeField(
+            label=N_("Place of the event"), if_so=N_("the event has a place"), if_not=N_("the event has no place")
+        ),
+        "event_link": MergeField(if_so=N_("the event has a video link"), if_not=N_("the event has no video link")),
+        "event_description": MergeField(
+            label=N_("Description of the event"),
+            if_so=N_("the event has a description"),
+            if_not=N_("the event has no description"),
+        ),
+        "event_price": MergeField(
+            label=N_("Price for members"),
+            if_so=N_("members pay for the event"),
+            if_not=N_("members pay nothing"),
+        ),
+        "event_places": MergeField(
+            label=N_("Number of places"), if_so=N_("places are limited"), if_not=N_("places are not limited")
+        ),
+        "participant": MergeField(label=N_("Name of the participant"), is_personal=True),
+        "price_account": MergeField(label=N_("Price, received and left"), is_personal=True),
+        "how_to_pay": MergeField(label=N_("How to pay for the place")),
+        "price_due": MergeField(
+            label=N_("Price to pay"),
+            is_personal=True,
+            if_so=N_("there is a price to pay"),
+            if_not=N_("there is nothing to pay"),
+        ),
+        "is_waiting": MergeField(
+            is_personal=True, if_so=N_("the reader is on the waiting list"), if_not=N_("the reader has a place")
+        ),
+        "is_cancelled": MergeField(if_so=N_("the event is cancelled"), if_not=N_("the event is not cancelled")),
+        "is_postponed": MergeField(
+            if_so=N_("the event is postponed without a date"), if_not=N_("the event has its date")
+        ),
+    },
+    MergeFieldOrigin.EVENT,
+)
+
+_REQUIRED_FIELDS = (("event",), ("event_when",))
+INVITATION = TemplateType(
+    name="invitation", label=N_("Invitation"), fields=_FIELDS, placeholders=(LINK,), required_fields=_REQUIRED_FIELDS
+)
+REGISTRATION = TemplateType(
+    name="registration",
+    label=N_("Confirmation of the registration"),
+    fields=_FIELDS,
+    placeholders=(LINK,),
+    required_fields=_REQUIRED_FIELDS,
+)
+REMINDER = TemplateType(
+    name="event_reminder",
+    label=N_("Reminder of the event"),
+    fields=_FIELDS,
+    placeholders=(LINK,),
+    required_fields=_REQUIRED_FIELDS,
+)
+CHANGE = TemplateType(name="event_change", label=N_("Change of the event"), fields=_FIELDS, placeholders=(LINK,))
+THANKS = TemplateType(name="thanks", label=N_("Thanks"), fields=_FIELDS, placeholders=(LINK,))
+TEMPLATES = (INVITATION, REGISTRATION, REMINDER, CHANGE, THANKS)
+
+
+def format_wrong_event_warning(preview: ParticipantImportDetail) -> str:
+    """Return a warning if an imported participant list seems to be for another event; else empty."""
+    if preview.elsewhere:
+        return _(
+            "Tickets of this list are registered for “{title}” already: is this the right event? "
+            "Their money would count twice.",
+            title=preview.elsewhere,
+        )
+    if preview.named_event:
+        return _(
+            "This file seems to be that of “{title}”, on {day}: is this the right event?",
+            title=preview.named_event.title,
+            day=format_long_date(preview.named_event.starts_on),
+        )
+    return ""
+
+
+def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
+    """Format the amount owed or to refund on a registration, naming the person and the event."""
+    values = {
+        "amount": format_money(abs(registration.left), registration.currency),
+        "name": registration.name,
+        "title": registration.title,
+    }
+    if registration.left > 0:
+        return _("{name} owes {amount} for “{title}”", **values)
+    return _("{amount} to give back to {name} for “{title}”", **values)

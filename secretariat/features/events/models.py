@@ -1,0 +1,153 @@
+"""Define the ORM models of events."""
+
+from datetime import date, datetime, time
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
+from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
+from secretariat.features.events.rules.ticket_prices_and_balances import RegistrationChannel
+
+
+class CustomEventKind(Record):
+    """Store a custom event kind, or the association's name for the built-in kind ``delivered``.
+
+    An empty ``name`` keeps the built-in name.
+    """
+
+    __tablename__ = "event_kind"
+    __extra__ = (UniqueConstraint("delivered"),)
+
+    name: Mapped[str]
+    family: Mapped[EventGroup] = mapped_column(EnumType(EventGroup))
+    delivered: Mapped[EventKind | None] = mapped_column(EnumType(EventKind), default=None)
+    is_offered: Mapped[bool] = mapped_column(default=True)
+
+
+class OfficeClosure(Record):
+    """Store an inclusive date range during which the office is closed, recurring every year."""
+
+    __tablename__ = "office_closing"
+
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
+
+
+class Event(Record):
+    """Store an event organised by the association."""
+
+    __tablename__ = "event"
+    __extra__ = (UniqueConstraint("uid"),)
+
+    uid: Mapped[str]
+    sequence: Mapped[int] = mapped_column(default=0)
+    title: Mapped[str]
+    kind: Mapped[EventKind] = mapped_column(EnumType(EventKind), default=EventKind.OTHER)
+    starts_at: Mapped[datetime] = mapped_column(UtcDateTime, index=True, info=ANNOUNCED)
+    ends_at: Mapped[datetime] = mapped_column(UtcDateTime, info=ANNOUNCED)
+    time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
+    mode: Mapped[EventMode] = mapped_column(EnumType(EventMode), default=EventMode.ON_SITE, info=ANNOUNCED)
+    place: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    address: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    postcode: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    city: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    link: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    host: Mapped[str] = mapped_column(default="")
+    capacity: Mapped[int | None] = mapped_column(default=None)
+    member_price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    guest_price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    state: Mapped[EventState] = mapped_column(EnumType(EventState), default=EventState.OPEN)
+    description: Mapped[str] = mapped_column(Text, default="")
+    changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    kind_id: Mapped[int | None] = mapped_column(ForeignKey("event_kind.id"), default=None, index=True)
+    body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
+    copied_from_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
+
+
+class Registration(Record):
+    """Store one participant of an event: a member's contact, or a guest known only by name.
+
+    ``price`` is the total, including ``tariff`` and ``options`` (text answers by question). ``ticket`` is the number at
+    a ticket site; ``kept`` is an overpayment that will not be refunded.
+    """
+
+    __tablename__ = "registration"
+
+    event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    name: Mapped[str]
+    folded_name: Mapped[str] = mapped_column(NameKeyType)
+    organisation_name: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    state: Mapped[RegistrationState] = mapped_column(EnumType(RegistrationState), default=RegistrationState.REGISTERED)
+    registered_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    arrived_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    is_walk_in: Mapped[bool] = mapped_column(default=False)
+    price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    note: Mapped[str] = mapped_column(default="")
+    channel: Mapped[RegistrationChannel] = mapped_column(
+        EnumType(RegistrationChannel), default=RegistrationChannel.TYPED
+    )
+    ticket: Mapped[str] = mapped_column(default="")
+    tariff: Mapped[str] = mapped_column(default="")
+    options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    kept: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+
+
+class EventOption(Record):
+    """Store a tariff, which replaces an event's member and guest prices, or an option, which adds to them."""
+
+    __tablename__ = "event_option"
+    __repeated__ = True
+
+    event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
+    name: Mapped[str]
+    price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    is_tariff: Mapped[bool] = mapped_column(default=False)
+
+
+class RegistrationPayment(Record):
+    """Store a payment for a registration, reported by a user or a ticket site (``is_online``); negative for a refund.
+
+    Only the bank line enters the accounts, not this record (decision 055). Tickets of one order share their
+    ``reference``.
+    """
+
+    __tablename__ = "registration_payment"
+
+    registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    paid_on: Mapped[date]
+    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+    is_online: Mapped[bool] = mapped_column(default=False)
+    ticket: Mapped[str] = mapped_column(default="")
+    reference: Mapped[str] = mapped_column(default="")
+    payer_email: Mapped[str] = mapped_column(default="")
+
+
+class HalfDay(Record):
+    """Store one session of an event in local time; ``days_after`` is relative, so that it moves with the event."""
+
+    __tablename__ = "half_day"
+    __repeated__ = True
+
+    event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
+    days_after: Mapped[int]
+    starts: Mapped[time]
+    ends: Mapped[time]
+
+
+class HalfDayAttendance(Record):
+    """Record that a participant signed for a half-day."""
+
+    __tablename__ = "presence"
+    __extra__ = (UniqueConstraint("half_day_id", "registration_id"),)
+
+    half_day_id: Mapped[int] = mapped_column(ForeignKey("half_day.id"))
+    registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)

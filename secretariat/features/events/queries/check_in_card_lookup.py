@@ -1,0 +1,97 @@
+"""Identify the holder of a member card, badge or member number at an event's check-in."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import is_same_name
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules.signed_qr_codes import is_card_number, list_candidate_member_numbers
+from secretariat.features.events import queries
+from secretariat.features.events.rows import EventCardHolder, EventRow, ParticipantSuggestion
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.members import queries as member_queries
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.rules import PartyKind
+
+
+def find_card_holder(session: Session, event: EventRow, text: str, today: date) -> EventCardHolder | None:
+    """Identify the holder of a scanned card, badge or typed number, with the matching registrations.
+
+    Returns None if the text is a name. Raises ``UserError`` for a card that is invalid on the event's date or an
+    unknown number.
+    """
+    reader = association_queries.load_code_reader(session, min(today, event.ends_on))
+    code = replace(reader, event_id=event.id).read_valid(text)
+    if code is not None and code.is_badge:
+        return _find_badge_holder(session, event.id, int(code.number))
+    if code is None and not is_card_number(text):
+        return None
+    numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
+    party_id = member_queries.find_party_by_number(session, *numbers)
+    if party_id is None:
+        raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
+    party = session.get_one(Party, party_id)
+    people = _load_representatives(session, party)
+    contact = member_queries.find_contact_by_card_number(session, party_id, numbers[0])
+    holder = next((person for person in people if contact and person.person_id == contact.person_id), None)
+    rows = [
+        row
+        for row in queries.load_registration_rows(session, event.id)
+        if row.state is not RegistrationState.CANCELLED and party_id in (row.organisation_id, row.person_id)
+    ]
+    if holder is not None:
+        people = (holder,)
+        rows = [row for row in rows if row.person_id == holder.person_id or is_same_name(row.name, holder.name)]
+    return EventCardHolder(
+        name=party.name if holder is None else holder.name,
+        organisation_name="" if holder is None else party.name,
+        registration_ids=tuple(row.id for row in rows),
+        people=people,
+    )
+
+
+def _find_badge_holder(session: Session, event_id: int, registration_id: int) -> EventCardHolder:
+    """Identify a badge's holder; a cancelled registration counts only if the person registered again."""
+    rows = queries.load_registration_rows(session, event_id)
+    row = next((other for other in rows if other.id == registration_id), None)
+    if row is None:
+        raise NotFoundError(N_("The registration of this badge was undone: look for the name."))
+    active = [other for other in rows if other.state is not RegistrationState.CANCELLED]
+    same = [other for other in active if (other.person_id, other.search_key) == (row.person_id, row.search_key)]
+    ids = (row.id,) if row in active else tuple(other.id for other in same)
+    return copy_fields(EventCardHolder, row, registration_ids=ids, people=(copy_fields(ParticipantSuggestion, row),))
+
+
+def _load_representatives(session: Session, party: Party) -> tuple[ParticipantSuggestion, ...]:
+    """Load the possible attendees for a member: the person, current contacts, or the organisation itself."""
+    if party.kind is PartyKind.PERSON:
+        return (_build_choice(party, None, party.email),)
+    query = (
+        select(Party, Contact.email)
+        .join(Contact, Contact.person_id == Party.id)
+        .where(Contact.organisation_id == party.id, Contact.until.is_(None))
+        .order_by(Party.folded_name, Party.id)
+    )
+    contacts = tuple(_build_choice(person, party, email or person.email) for person, email in session.execute(query))
+    fallback = ParticipantSuggestion(
+        person_id=None, name=party.name, organisation_id=party.id, organisation_name="", email=party.email
+    )
+    return contacts or (fallback,)
+
+
+def _build_choice(person: Party, organisation: Party | None, email: str) -> ParticipantSuggestion:
+    return ParticipantSuggestion(
+        person_id=person.id,
+        name=person.name,
+        organisation_id=None if organisation is None else organisation.id,
+        organisation_name="" if organisation is None else organisation.name,
+        email=email,
+    )

@@ -1,0 +1,198 @@
+"""Load the directory and the event data that an imported participant list is compared with."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from itertools import accumulate
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import and_, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.money import get_currency
+from secretariat.core.text_normalization import name_key
+from secretariat.features.events import queries
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.ticket_prices_and_payments import load_event_prices, load_price_categories
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rules import RegistrationState, can_promote_waiting
+from secretariat.features.events.rules.participant_import.column_detection import detect_participant_columns
+from secretariat.features.events.rules.participant_import.directory_index import (
+    DirectoryIndex,
+    IndexedFirm,
+    IndexedPerson,
+)
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import (
+    ParticipantCandidate,
+    ParticipantCandidateKind,
+    ParticipantMatch,
+    ParticipantMatchReason,
+    match_participants,
+)
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportContext,
+    PlannedRegistration,
+)
+from secretariat.features.events.rules.participant_import.table_parser import parse_participant_table
+from secretariat.features.events.rules.participant_import.text_parser import (
+    assign_content_ids,
+    parse_participant_text,
+    parse_pasted_cells,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    ZERO,
+    EventPrices,
+    ParticipantPriceCategory,
+    find_manual_payments,
+    sum_ticket_payments,
+)
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries import load_former_names
+from secretariat.features.members.rules import Gender, PartyKind, infer_gender
+
+_YEAR = timedelta(days=365)
+
+
+def load_directory_index(session: Session) -> DirectoryIndex:
+    """Load all unarchived persons and organisations, with each person's current organisations."""
+    not_archived = Party.is_archived.is_(False)
+    organisations = select(Party.id, Party.name, Party.short_name, Party.email).where(not_archived)
+    organisations, former = organisations.where(Party.kind == PartyKind.ORGANISATION), load_former_names(session)
+    firms = {
+        row.id: IndexedFirm(*row)._replace(former_names=former.get(row.id, ()))
+        for row in session.execute(organisations)
+    }
+    query = (
+        select(Party.id, Party.name, Party.email, Party.civility)
+        .add_columns(Contact.organisation_id, Contact.function, Contact.email)
+        .outerjoin(Contact, and_(Contact.person_id == Party.id, Contact.until.is_(None)))
+        .where(not_archived, Party.kind == PartyKind.PERSON)
+        .order_by(Party.id, Contact.id)
+    )
+    people = []
+    for id_, name, own_email, civility, firm_id, function, email in session.execute(query):
+        firm, emails = firms.get(firm_id), tuple(filter(None, (email, own_email)))
+        person = IndexedPerson(id_, name, emails=emails, is_feminine=infer_gender(civility) is Gender.WOMAN)
+        if firm is not None:
+            person = person._replace(organisation_id=firm.id, organisation_name=firm.name, function=function)
+        people.append(person)
+    return DirectoryIndex(people, firms.values())
+
+
+def load_participant_import_context(
+    session: Session, event: Event, command: ImportParticipants, now: datetime
+) -> ParticipantImportContext:
+    """Parse a participant list, match it with the directory, and load the event's current state.
+
+    Raises ``UserError`` if the list is not usable for this event.
+    """
+    index, prices = load_directory_index(session), load_event_prices(session, event)
+    matches = match_participants(_parse_lines(session, event, prices, command, index), index)
+    registrations = [_build_registration_snapshot(row) for row in queries.load_registration_rows(session, event.id)]
+    context = ParticipantImportContext(
+        lines=matches,
+        registrations=registrations,
+        prices=prices,
+        capacity=event.capacity,
+        is_over=now >= event.ends_at,
+        today=now.astimezone(ZoneInfo(event.time_zone)).date(),
+        promotes_waiting=can_promote_waiting(event.state, event.starts_at, now),
+    )
+    ids_by_date: defaultdict[date, set[int | None]] = defaultdict(set)
+    for match in matches:
+        for candidate in match.choices:
+            ids_by_date[context.get_order_date(match.line)] |= {candidate.person_id, candidate.organisation_id}
+    statuses: dict[tuple[int | None, date], ParticipantPriceCategory] = {
+        (id_, day): footing
+        for day, ids in ids_by_date.items()
+        for id_, footing in load_price_categories(session, ids, day, prices).items()
+    }
+    visits_query = (
+        select(Registration.person_id, func.count())
+        .join(Event)
+        .where(Registration.state == RegistrationState.PRESENT, Event.starts_at >= now - _YEAR)
+        .where(Registration.person_id.is_not(None))
+        .group_by(Registration.person_id)
+    )
+    visits: dict[int | None, int] = dict(session.execute(visits_query).all())
+    return replace(
+        context, lines=[_sort_namesakes_by_visits(match, visits) for match in matches], footings=statuses, visits=visits
+    )
+
+
+def find_event_with_same_tickets(session: Session, event_id: int, context: ParticipantImportContext) -> str:
+    """Return the title of another event that already has one of the list's new tickets, or an empty string.
+
+    Both the ticket number and the name must match.
+    """
+    existing = {registration.ticket for registration in context.registrations} | {""}
+    new = {
+        (match.line.ticket, name_key(match.line.name)) for match in context.lines if match.line.ticket not in existing
+    }
+    query = select(Registration.ticket, Registration.folded_name, Event.title).join(Event)
+    query = query.where(Event.id != event_id, Registration.ticket != "")
+    rows = session.execute(query.where(Registration.state != RegistrationState.CANCELLED)).all() if new else ()
+    return next((title for ticket, name, title in rows if (ticket, name) in new), "")
+
+
+def _sort_namesakes_by_visits(match: ParticipantMatch, visits: Mapping[int | None, int]) -> ParticipantMatch:
+    if match.reason is not ParticipantMatchReason.NAMESAKES:
+        return match
+    return match._replace(
+        choices=tuple(sorted(match.choices, key=lambda candidate: -visits.get(candidate.person_id, 0)))
+    )
+
+
+def _parse_lines(
+    session: Session, event: Event, prices: EventPrices, command: ImportParticipants, index: DirectoryIndex
+) -> Sequence[ParticipantLine]:
+    money, file, text = get_currency(queries.load_zone_and_currency(session)[1]), command.file, command.text
+    lines = parse_participant_table(file.table, file.held, event.title, prices, money) if file else []
+    if (cells := parse_pasted_cells(text)) is None:
+        return lines + parse_participant_text(text, index)
+    ends = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
+    copied = parse_participant_table(cells, detect_participant_columns(cells)[0], event.title, prices, money)
+    return lines + assign_content_ids(
+        [replace(parsed, span=(ends[parsed.number - 1], ends[parsed.number] - 1)) for parsed in copied]
+    )
+
+
+def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
+    by_ticket: dict[str, Decimal] = {}
+    for payment in row.payments:
+        if payment.ticket:
+            by_ticket[payment.ticket] = by_ticket.get(payment.ticket, ZERO) + payment.amount
+    candidate = ParticipantCandidate(
+        ParticipantCandidateKind.KNOWN if row.person_id else ParticipantCandidateKind.GUEST,
+        row.name,
+        row.person_id,
+        row.organisation_id,
+        row.organisation_name,
+        is_feminine=row.is_feminine,
+    )
+    return PlannedRegistration(
+        key=row.id,
+        id=row.id,
+        who=candidate,
+        email=row.email,
+        state=row.state,
+        price=row.price,
+        paid=row.paid,
+        at_bank=row.paid
+        - sum_ticket_payments([payment for payment in row.payments if not (payment.is_at_bank and payment.is_online)]),
+        by_ticket=by_ticket,
+        ticket=row.ticket,
+        tariff=row.tariff,
+        options=dict(row.options),
+        note=row.note,
+        channel=row.channel,
+        registered_on=row.registered_at.date(),
+        by_hand=find_manual_payments(row.payments),
+        refunds=tuple(-payment.amount for payment in row.payments if payment.amount < ZERO),
+    )

@@ -1,0 +1,151 @@
+"""Load an event's prices, the price category of participants, and their payments."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from datetime import date
+from decimal import Decimal
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, select, true
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_active_locks
+from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
+from secretariat.features.bank.rules.line_text_parsing import detect_payment_method
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    ZERO,
+    EventPrices,
+    ParticipantPriceCategory,
+    TicketPaymentEntry,
+    TicketType,
+    find_unbanked_payments,
+)
+from secretariat.features.members.models import Membership
+from secretariat.features.members.rules import State
+
+_CHUNK = 500
+_CASH_BOX_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE)
+
+
+def load_event_prices(session: Session, event: Event) -> EventPrices:
+    """Load an event's member and guest prices, with its tariffs and options in order of entry."""
+    query = select(EventOption.name, EventOption.price, EventOption.is_tariff).filter_by(event_id=event.id)
+    ticket_types = tuple(TicketType(*row) for row in session.execute(query.order_by(EventOption.id)))
+    return EventPrices(event.member_price, event.guest_price, ticket_types)
+
+
+def late_pay_as_guests(session: Session) -> bool:
+    """Return whether members with overdue dues pay the guest price at events."""
+    return bool(session.scalar(select(Association.late_pay_as_guests).limit(1)))
+
+
+def load_price_categories(
+    session: Session, party_ids: Collection[int | None], on: date, prices: EventPrices
+) -> dict[int, ParticipantPriceCategory]:
+    """Return by party id whether each active member is in good standing or late on a date.
+
+    Non-members are omitted. Dues are checked only if they affect the price.
+    """
+    ids, categories = sorted(filter(None, party_ids)), dict[int, ParticipantPriceCategory]()
+    checks_dues = prices.member != prices.guest and late_pay_as_guests(session)
+    for start in range(0, len(ids), _CHUNK):
+        active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
+        members = list(session.scalars(select(Membership.party_id).where(*active)))
+        categories |= dict.fromkeys(members, ParticipantPriceCategory.MEMBER)
+        if checks_dues and members:
+            from secretariat.features.dues.queries.dues_status import load_dues_statuses  # few events need it
+
+            statuses = load_dues_statuses(session, on, members)
+            categories |= {
+                id_: ParticipantPriceCategory.LATE
+                for id_, result in statuses.items()
+                if not result.standing.is_up_to_date
+            }
+    return categories
+
+
+def load_registration_price_category(
+    session: Session, row: Registration, event: Event, prices: EventPrices
+) -> ParticipantPriceCategory:
+    """Return the best price category (member, late or guest) of a participant or their organisation.
+
+    Dues are checked as of the registration date.
+    """
+    on = row.registered_at.astimezone(ZoneInfo(event.time_zone)).date()
+    return max(
+        load_price_categories(session, (row.organisation_id, row.person_id), on, prices).values(),
+        default=ParticipantPriceCategory.GUEST,
+    )
+
+
+def _build_match_filter(session: Session, last_on: date | None) -> ColumnElement[bool]:
+    """Build the condition for the bank matches of a period, excluding those made after its lock."""
+    locks = [candidate for candidate in load_active_locks(session) if candidate.until >= last_on] if last_on else []
+    if not locks:
+        return true()
+    lock = locks[0]
+    in_time = BankMatch.counts_on.is_(None) | (BankMatch.counts_on <= lock.until)
+    return in_time & (BankLine.id <= lock.last_line_id) & (BankMatch.matched_on <= lock.locked_on)
+
+
+def load_registration_payments(
+    session: Session, *conditions: ColumnElement[bool], last_on: date | None = None
+) -> defaultdict[int, list[TicketPaymentEntry]]:
+    """Load the payments of matching registrations by id: recorded ones, then matched bank lines."""
+    payments: defaultdict[int, list[TicketPaymentEntry]] = defaultdict(list)
+    recorded = select(RegistrationPayment).join(Registration).where(*conditions).order_by(RegistrationPayment.id)
+    for row in session.scalars(recorded):
+        payments[row.registration_id].append(
+            TicketPaymentEntry(row.amount, row.paid_on, row.method, row.is_online, row.id, row.ticket)
+        )
+    lines = (
+        select(Registration.id, BankMatch.amount, BankLine.booked_on, BankLine.text, BankAccount.is_online)
+        .join(BankMatch, BankMatch.registration_id == Registration.id)
+        .join(BankLine, BankLine.id == BankMatch.line_id)
+        .join(BankAccount, BankAccount.id == BankLine.account_id)
+        .where(_build_match_filter(session, last_on))
+    )
+    for id_, amount, on, text, is_online in session.execute(lines.where(*conditions).order_by(BankMatch.id)):
+        payments[id_].append(
+            TicketPaymentEntry(amount, on, PaymentMethod.CARD if is_online else detect_payment_method(text), is_online)
+        )
+    return payments
+
+
+def compute_unbanked_ticket_total(session: Session, first_on: date, last_on: date) -> Decimal:
+    """Total the ticket payments recorded between two dates that no bank line accounts for.
+
+    Bank lines of the period manually classified under events are deducted; a transfer never offsets cash or cheques.
+    """
+    registration_ids = select(RegistrationPayment.registration_id).where(
+        RegistrationPayment.paid_on.between(first_on, last_on)
+    )
+    cash_box = transfers = ZERO
+    for payments in load_registration_payments(
+        session, Registration.id.in_(registration_ids.correlate(None)), last_on=last_on
+    ).values():
+        waiting = [payment for payment in find_unbanked_payments(payments) if first_on <= payment.on <= last_on]
+        cash_box += sum(payment.amount for payment in waiting if payment.method in _CASH_BOX_METHODS)
+        transfers += max(
+            ZERO, sum((payment.amount for payment in waiting if payment.method not in _CASH_BOX_METHODS), ZERO)
+        )
+    manual = select(BankMatch.amount, BankLine.text, BankAccount.is_online).select_from(BankMatch).join(BankLine)
+    manual = manual.join(BankAccount, BankAccount.id == BankLine.account_id).where(
+        BankMatch.heading == BankCategory.EVENT,
+        BankMatch.registration_id.is_(None),
+        BankMatch.amount > ZERO,
+        BankLine.booked_on.between(first_on, last_on),
+        _build_match_filter(session, last_on),
+    )
+    for amount, text, is_online in session.execute(manual):
+        if is_online or detect_payment_method(text) is PaymentMethod.TRANSFER:
+            transfers -= amount
+        else:
+            cash_box -= amount
+    return max(ZERO, cash_box + max(ZERO, transfers))

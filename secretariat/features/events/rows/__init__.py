@@ -1,0 +1,268 @@
+"""Define the frozen rows of events used by screens, documents and commands."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from decimal import Decimal
+
+from secretariat.core.text_normalization import search_key
+from secretariat.features.association.rules import Territory
+from secretariat.features.events.rules import (
+    CHARGED_STATES,
+    EventGroup,
+    EventKind,
+    EventMode,
+    EventState,
+    EventStatus,
+    RegistrationState,
+    get_event_group,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    ZERO,
+    EventPrices,
+    RegistrationChannel,
+    TicketPaymentEntry,
+    TicketType,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationCounts:
+    """Count an event's registrations by state."""
+
+    present: int = 0
+    expected: int = 0
+    excused: int = 0
+    absent: int = 0
+    waiting: int = 0
+
+    @property
+    def registered(self) -> int:
+        """Return the number of participants who are present, expected, excused or absent."""
+        return self.present + self.expected + self.excused + self.absent
+
+    @property
+    def taken(self) -> int:
+        """Return the number of places occupied by present or expected participants."""
+        return self.present + self.expected
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventRow:
+    """Hold an event for lists and the calendar; datetimes are aware and in the event's time zone.
+
+    ``kind_name`` is the association's name for the kind, ``body`` the name of the club or committee.
+    """
+
+    id: int
+    version: int
+    title: str
+    kind: EventKind
+    kind_id: int | None
+    kind_name: str
+    body_id: int | None
+    body: str
+    mode: EventMode
+    state: EventState
+    status: EventStatus
+    starts_at: datetime
+    ends_at: datetime
+    place: str
+    city: str
+    host: str
+    capacity: int | None
+    counts: RegistrationCounts
+
+    @property
+    def group(self) -> EventGroup:
+        return get_event_group(self.kind)
+
+    @property
+    def starts_on(self) -> date:
+        return self.starts_at.date()
+
+    @property
+    def ends_on(self) -> date:
+        return self.ends_at.date()
+
+    @property
+    def free_count(self) -> int | None:
+        """Return the number of places left, or None if unlimited."""
+        return None if self.capacity is None else max(0, self.capacity - self.counts.taken)
+
+    @property
+    def search_key(self) -> str:
+        return search_key(self.title, self.place, self.city, self.host, self.kind_name, self.body)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationRow:
+    """Hold one participant of an event; datetimes are aware and in the event's time zone.
+
+    ``options`` are (question, answer) pairs. ``left`` is the amount to pay, or to refund if negative.
+    """
+
+    id: int
+    version: int
+    event_id: int
+    person_id: int | None
+    organisation_id: int | None
+    name: str
+    organisation_name: str
+    email: str
+    state: RegistrationState
+    registered_at: datetime
+    arrived_at: datetime | None
+    price: Decimal
+    note: str
+    is_walk_in: bool
+    is_feminine: bool
+    member_number: str
+    search_key: str
+    sort_key: str = ""  # family name first, for somebody of the directory
+    channel: RegistrationChannel = RegistrationChannel.TYPED
+    ticket: str = ""
+    tariff: str = ""
+    options: tuple[tuple[str, str], ...] = ()
+    payments: tuple[TicketPaymentEntry, ...] = ()
+    paid: Decimal = ZERO
+    left: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventDetail:
+    """Hold an event with its texts, prices in ``currency`` and registrations."""
+
+    row: EventRow
+    uid: str
+    sequence: int
+    time_zone: str
+    address: str
+    postcode: str
+    link: str
+    member_price: Decimal
+    guest_price: Decimal
+    currency: str
+    description: str
+    registrations: tuple[RegistrationRow, ...]
+    ticket_types: tuple[TicketType, ...] = ()
+
+    @property
+    def prices(self) -> EventPrices:
+        return EventPrices(self.member_price, self.guest_price, self.ticket_types)
+
+    @property
+    def tracks_payments(self) -> bool:
+        """Return whether balances are meaningful; false for a finished event without any recorded payment."""
+        return self.row.status is not EventStatus.HELD or any(row.payments for row in self.registrations)
+
+    @property
+    def charged_registrations(self) -> tuple[RegistrationRow, ...]:
+        """Return the registrations that owe their price because they kept their place."""
+        return tuple(row for row in self.registrations if row.price and row.state in CHARGED_STATES)
+
+    @property
+    def check_in_since(self) -> datetime | None:
+        """Return the arrival time of the first participant, or None."""
+        return min((row.arrived_at for row in self.registrations if row.arrived_at is not None), default=None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventDefaults:
+    """Hold the defaults for a new event: time zone, currency, territory and today's date."""
+
+    time_zone: str
+    currency: str
+    today: date
+    territory: Territory = Territory.METROPOLE
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantSuggestion:
+    """Hold a person of the directory who can be registered, and the organisation represented.
+
+    A member organisation without contacts appears under its own name, without ``person_id``. ``is_near`` marks a fuzzy
+    match.
+    """
+
+    person_id: int | None
+    name: str
+    organisation_id: int | None
+    organisation_name: str
+    email: str
+    is_near: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventCardHolder:
+    """Identify the holder of a card or member number, with its possible attendees and existing registrations."""
+
+    name: str
+    organisation_name: str
+    registration_ids: tuple[int, ...]
+    people: tuple[ParticipantSuggestion, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PromotedParticipant:
+    """Hold the contact details of a person moved from the waiting list to a place."""
+
+    registration_id: int
+    name: str
+    phone: str
+    email: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationResult:
+    """Hold the result of a registration change: new state, waiting list rank and promoted people.
+
+    A member who ``is_late`` with dues pays the guest price.
+    """
+
+    name: str
+    state: RegistrationState
+    rank: int = 0
+    promoted: tuple[PromotedParticipant, ...] = ()
+    is_member: bool = False
+    is_late: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendeeCount:
+    """Hold a person and the number of events attended."""
+
+    person_id: int | None
+    name: str
+    organisation_name: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class YearCounts:
+    """Count a calendar year's events: ``total`` held or planned, of which ``held`` are over."""
+
+    year: int
+    total: int
+    held: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventCheckInResult:
+    """Hold the result of a check-in; ``arrived_at`` is local time, or None if recorded after the event.
+
+    ``had_waited`` means that the person was on the waiting list. ``version`` is the registration's new version and
+    ``left`` the amount still to pay.
+    """
+
+    registration_id: int
+    name: str
+    organisation_name: str
+    is_feminine: bool
+    arrived_at: datetime | None
+    is_member: bool
+    is_walk_in: bool = False
+    had_waited: bool = False
+    version: int = 0
+    left: Decimal = ZERO

@@ -1,0 +1,31 @@
+"""Hold the preview and the result of a participant import."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.features.events.rows import EventRow, PromotedParticipant
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportContext,
+    ParticipantImportPlan,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportDetail:
+    """Hold an event and a participant list matched with the directory; amounts are in ``currency``."""
+
+    event: EventRow
+    currency: str
+    context: ParticipantImportContext
+    elsewhere: str = ""  # the title of another event that has tickets of this list already
+    named_event: EventRow | None = None  # another event, which the file names
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportResult:
+    """Hold an applied import plan, the registrations added and the promotions from the waiting list."""
+
+    plan: ParticipantImportPlan
+    added_ids: tuple[int, ...]
+    promoted: tuple[PromotedParticipant, ...]

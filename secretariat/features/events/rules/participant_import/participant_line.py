@@ -1,0 +1,128 @@
+"""Define one parsed line of a participant list, with helpers shared by the text and table parsers."""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, split_words
+from secretariat.core.total_row_detection import is_total_label
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.rules.ticket_prices_and_balances import ZERO
+from secretariat.features.members.rules.name_parsing import is_civility
+
+_COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
+_COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
+_OF_SUM = r"\d+|a|d|des?|du|total|general|ht|ttc|eur|euros?|adherents?|invites?|repas|(?:paye|regle|encaisse|recu)[rs]?"
+_SUMMARY_LABEL = re.compile(
+    r"reste (?:a|du)\b.*"
+    rf"|(?:nombre|nbre|nb)(?: (?:{_COUNTED}|{_OF_SUM}))*"  # « NB Conseil » is a firm
+    rf"|(?:somme(?: totale| des .*)?|moyenne|solde|recettes?|(?:\d+ )?{_COUNTED})[ \d]*"
+)
+
+
+class TicketOrderState(enum.Enum):
+    """List the states of a line's ticket order; ``ELSEWHERE`` is an order for another event."""
+
+    STANDS = enum.auto()
+    CANCELLED = enum.auto()
+    REFUNDED = enum.auto()
+    DECLINED = enum.auto()
+    ELSEWHERE = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantLine:
+    """Hold one participant read from a list.
+
+    ``number`` is the line number in a file; ``span`` is the character range in a pasted text. ``email`` may be the
+    buyer's (``is_payers_email``). ``amount`` is the ticket price and ``extras`` the option prices by name, both before
+    ``discount``. ``is_settled`` means marked as paid without an amount. ``is_given_back`` means that the amount was
+    negative; if the sale is in the same list, ``kept`` is the part of it that stays paid. ``came`` is None if the list
+    does not record attendance.
+    """
+
+    id: str
+    name: str
+    last_name: str = ""
+    organisation: str = ""
+    email: str = ""
+    is_payers_email: bool = False
+    payer_email: str = ""
+    is_companion: bool = False
+    note: str = ""
+    number: int = 0
+    span: tuple[int, int] | None = None
+    ticket: str = ""
+    reference: str = ""
+    ordered_on: date | None = None
+    order: TicketOrderState = TicketOrderState.STANDS
+    status: str = ""
+    tariff: str = ""
+    amount: Decimal | None = None
+    extras: Mapping[str, Decimal] = field(default_factory=dict)
+    discount: Decimal = ZERO
+    is_paid: bool = False
+    is_settled: bool = False
+    is_given_back: bool = False
+    kept: Decimal = ZERO
+    method: PaymentMethod = PaymentMethod.UNKNOWN
+    is_online: bool = False
+    options: Mapping[str, str] = field(default_factory=dict)
+    came: bool | None = None
+
+    @property
+    def amount_with_options(self) -> Decimal:
+        return sum(self.extras.values(), self.amount or ZERO)
+
+    @property
+    def paid(self) -> Decimal:
+        """Return the amount paid according to the list, options and discount included."""
+        return max(ZERO, self.amount_with_options - self.discount) if self.is_paid else ZERO
+
+    @property
+    def own_email(self) -> str:
+        """Return the participant's e-mail address, or an empty string if it is the buyer's."""
+        return "" if self.is_payers_email else self.email
+
+
+def is_participant_list(text: str) -> bool:
+    """Return whether a text may name several people: it has lines, tabs, semicolons or several « @ »."""
+    return len(text.strip().splitlines()) > 1 or ";" in text or "\t" in text.strip() or text.count("@") > 1
+
+
+def is_summary_label(name: str) -> bool:
+    """Return whether a name cell is really a table footer, such as « Total général » or « 12 inscrits »."""
+    return is_total_label(name) or bool(_SUMMARY_LABEL.fullmatch(" ".join(split_words(name))))
+
+
+def clean_participant_name(typed: str) -> str:
+    """Remove the title from a name and fix its case: « Mme julie PETIT » gives « Julie Petit »."""
+    parts = collapse_spaces(typed).split()
+    parts = parts[1:] if len(parts) > 1 and is_civility(parts[0]) else parts
+    return " ".join(capitalize_name(part.lower()) if part.isupper() or part.islower() else part for part in parts)
+
+
+def parse_email_or_note(typed: str) -> tuple[str, str]:
+    """Return (address, "") for a valid e-mail address, else ("", text) so that it is kept as a note."""
+    try:
+        return check_email(typed) if typed else "", ""
+    except UserError:
+        return "", typed
+
+
+def format_companion_name(name: str, rank: int) -> str:
+    """Return the placeholder name of a person's unnamed companion; ``rank`` starts at 1."""
+    return _("Companion of {name}", name=name) if rank == 1 else _("Companion {rank} of {name}", rank=rank, name=name)
+
+
+def parse_companion_host(name: str) -> str:
+    """Return the host's name from a companion's placeholder name; empty for any other name."""
+    return match[1] if (match := _COMPANION.fullmatch(name)) else ""

@@ -1,0 +1,245 @@
+"""Define the context, the user's answers and the resulting plan of a participant import."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.text_normalization import name_key, split_words
+from secretariat.features.events.rules import CHARGED_STATES, RegistrationState
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import (
+    ParticipantCandidate,
+    ParticipantMatch,
+    ParticipantMatchReason,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    ZERO,
+    EventPrices,
+    ParticipantPriceCategory,
+    RegistrationChannel,
+    TicketPaymentEntry,
+)
+
+_GENERIC_TARIFF_WORDS = frozenset(
+    (
+        "tarif",
+        "billet",
+        "place",
+        "non",
+        "e",
+        "s",
+        "adherent",
+        "adherents",
+        "membre",
+        "membres",
+        "invite",
+        "invites",
+        "member",
+        "guest",
+        "ticket",
+    )
+)
+
+
+class ParticipantImportAction(enum.StrEnum):
+    """List the actions for an imported line, and the reasons for skipping it."""
+
+    CHOOSE = "choose"
+    REGISTER = "register"
+    WAIT = "wait"
+    PRESENT = "present"
+    UPDATE = "update"
+    WITHDRAW = "withdraw"
+    ALREADY = "already"
+    TWICE = "twice"
+    WITHDRAWN = "withdrawn"
+    CANCELLED = "cancelled"
+    DECLINED = "declined"
+    ELSEWHERE = "elsewhere"
+    NOBODY = "nobody"
+
+
+ADDING_ACTIONS = frozenset(
+    {ParticipantImportAction.REGISTER, ParticipantImportAction.WAIT, ParticipantImportAction.PRESENT}
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlannedRegistration:
+    """Hold an existing registration (with an ``id``) or one to create, identified by ``key``.
+
+    ``by_ticket`` is the amount recorded per ticket. ``at_bank`` is the part of ``paid`` known only from a ticket site's
+    statement lines. ``refunds`` were made before this import. ``by_hand`` are payments recorded without a ticket, which
+    may turn out to be for one.
+    """
+
+    key: object
+    who: ParticipantCandidate
+    id: int | None = None
+    email: str = ""
+    is_payers_email: bool = False
+    state: RegistrationState
+    price: Decimal = ZERO
+    paid: Decimal = ZERO
+    at_bank: Decimal = ZERO
+    by_ticket: Mapping[str, Decimal] = field(default_factory=dict)
+    refunds: tuple[Decimal, ...] = ()
+    by_hand: tuple[TicketPaymentEntry, ...] = ()
+    ticket: str = ""
+    tariff: str = ""
+    options: Mapping[str, str] = field(default_factory=dict)
+    note: str = ""
+    channel: RegistrationChannel = RegistrationChannel.TYPED
+    registered_on: date | None = None
+
+    @property
+    def own_email(self) -> str:
+        return "" if self.is_payers_email else self.email.lower()
+
+    @property
+    def is_imported(self) -> bool:
+        return self.channel is RegistrationChannel.FILE
+
+    @property
+    def left(self) -> Decimal:
+        """Return the amount left to pay: negative if overpaid, zero if the registration is not charged."""
+        return self.price - self.paid if self.state in CHARGED_STATES else ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportContext:
+    """Hold the matched lines of a participant list and the event's state as of ``today``.
+
+    ``footings`` maps (party id, order date) to the pricing status, guests omitted. ``visits`` counts the events that
+    each person attended in the last year. ``promotes_waiting`` is False once the event has started.
+    """
+
+    lines: Sequence[ParticipantMatch]
+    registrations: Sequence[PlannedRegistration] = ()
+    prices: EventPrices = field(default_factory=EventPrices)
+    capacity: int | None = None
+    today: date
+    is_over: bool = False
+    promotes_waiting: bool = True
+    footings: Mapping[tuple[int | None, date], ParticipantPriceCategory] = field(default_factory=dict)
+    visits: Mapping[int | None, int] = field(default_factory=dict)
+
+    def get_order_date(self, line: ParticipantLine) -> date:
+        """Return the order date of a line, or today if it is missing or in the future."""
+        return min(line.ordered_on or self.today, self.today)
+
+    def get_pricing_status(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
+        """Return whether a candidate is priced as a member, late member or guest on the order date."""
+        parties = (candidate.organisation_id, candidate.person_id)
+        return max(
+            self.footings.get((party_id, self.get_order_date(line)), ParticipantPriceCategory.GUEST)
+            for party_id in parties
+        )
+
+    def compute_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> tuple[Decimal, str]:
+        """Return (price after discount, tariff name) for a line; the name is empty for standard prices.
+
+        A ticket sold at neither the member nor the guest price is taken as a tariff created on the ticket site, unless
+        its name only refers to members or guests.
+        """
+        prices, tariff = self.prices, ""
+        base_price = prices.get_base_price(pricing_status, line.tariff)
+        is_named = not _GENERIC_TARIFF_WORDS.issuperset(split_words(line.tariff))
+        is_of_site = not (prices.member or prices.guest) or bool(is_named and line.ticket)
+        if event_tariff := prices.find_tariff(line.tariff):
+            tariff = event_tariff.name
+        elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):
+            base_price, tariff = line.amount, line.tariff
+        sold = set(map(name_key, line.extras))
+        unpriced_options = {
+            question: answer for question, answer in line.options.items() if name_key(question) not in sold
+        }
+        return max(
+            ZERO,
+            base_price
+            + prices.compute_options_price(unpriced_options)
+            + sum(line.extras.values(), ZERO)
+            - line.discount,
+        ), tariff
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportAnswers:
+    """Hold the user's decisions by line id.
+
+    ``chosen`` gives the key of the candidate picked, ``twice`` the same for a duplicate name, and ``ticked`` whether
+    the line is applied.
+    """
+
+    chosen: Mapping[str, str] = field(default_factory=dict)
+    twice: Mapping[str, str] = field(default_factory=dict)
+    ticked: Mapping[str, bool] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportStep:
+    """Hold the action to apply for one line if it ``is_ticked``.
+
+    ``registration`` is the state after the step and ``before`` the earlier one. ``money`` is the amount to record, in
+    place of the manual ``replaced_payment`` if any. ``participant`` is None until one of the ``choices`` is picked.
+    """
+
+    line: ParticipantLine
+    reason: ParticipantMatchReason
+    action: ParticipantImportAction
+    choices: tuple[ParticipantCandidate, ...] = ()
+    participant: ParticipantCandidate | None = None
+    registration: PlannedRegistration | None = None
+    before: PlannedRegistration | None = None
+    money: Decimal = ZERO
+    replaced_payment: TicketPaymentEntry | None = None
+    is_late: bool = False
+    is_twice: bool = False
+    can_tick: bool = False
+    is_ticked: bool = False
+
+    @property
+    def id(self) -> str:
+        return self.line.id
+
+    @property
+    def name(self) -> str:
+        return self.participant.name if self.participant else self.line.name or self.line.email
+
+    @property
+    def left(self) -> Decimal:
+        """Return the amount left to pay after this step; negative if a refund is due."""
+        return self.registration.left if self.registration else ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantImportPlan:
+    """Hold the import steps in order, the places ``taken`` without them and the places ``added``."""
+
+    steps: tuple[ParticipantImportStep, ...] = ()
+    taken: int = 0
+    added: int = 0
+
+    @property
+    def ticked(self) -> tuple[ParticipantImportStep, ...]:
+        return tuple(step for step in self.steps if step.is_ticked)
+
+    def count(self, *actions: ParticipantImportAction) -> int:
+        """Count the steps that have one of these actions, excluding unticked steps."""
+        return sum(step.action in actions and step.is_ticked == step.can_tick for step in self.steps)
+
+    @property
+    def unchanged_since(self) -> date | None:
+        """Return the latest registration date if the list brings nothing new, otherwise None."""
+        days = [
+            step.registration.registered_on
+            for step in self.steps
+            if step.action is ParticipantImportAction.ALREADY and step.registration
+        ]
+        return (
+            None if self.ticked or self.count(ParticipantImportAction.CHOOSE) else max(filter(None, days), default=None)
+        )

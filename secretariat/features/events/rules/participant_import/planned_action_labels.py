@@ -1,0 +1,77 @@
+"""Format the steps of a participant import for the window and the command line."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.participant_import.person_matching import ParticipantMatchReason
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportAction,
+    ParticipantImportStep,
+)
+
+_ACTION_LABELS = {
+    ParticipantImportAction.CHOOSE: N_("To choose"),
+    ParticipantImportAction.WAIT: N_("Waiting list"),
+    ParticipantImportAction.WITHDRAW: N_("Withdraw the registration"),
+    ParticipantImportAction.TWICE: N_("Said twice"),
+    ParticipantImportAction.WITHDRAWN: N_("Withdrawn here"),
+    ParticipantImportAction.CANCELLED: N_("Order cancelled"),
+    ParticipantImportAction.DECLINED: N_("Does not come"),
+    ParticipantImportAction.ELSEWHERE: N_("Another event"),
+    ParticipantImportAction.NOBODY: N_("Line without a name"),
+}
+
+
+def format_step_action(step: ParticipantImportStep, currency: str) -> str:
+    """Return the label of an import step's action, such as « Inscrire, rendre 45,00 € »."""
+    is_feminine = step.participant is not None and step.participant.is_feminine
+    if step.action in _ACTION_LABELS:
+        return _(_ACTION_LABELS[step.action])
+    if step.action is ParticipantImportAction.ALREADY:
+        if step.registration is not None and step.registration.state is RegistrationState.WAITING:
+            return _("Waiting already")
+        return pgettext("she", "Registered already") if is_feminine else pgettext("he", "Registered already")
+    if step.action is ParticipantImportAction.UPDATE:
+        paying = _("Note the payment") if step.money > 0 else pgettext("place", "Note the refund")
+        verb = _("Payment noted already") if step.replaced_payment else paying if step.money else _("Bring up to date")
+    elif step.action is ParticipantImportAction.PRESENT:
+        verb = pgettext("she", "Note as present") if is_feminine else pgettext("he", "Note as present")
+    else:
+        verb = pgettext("list", "Register")
+    if not has_balance(step):
+        return verb
+    template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, give {amount} back")
+    return template.format(verb=verb, amount=format_money(abs(step.left), currency))
+
+
+def has_balance(step: ParticipantImportStep) -> bool:
+    """Return whether an import step's payment differs from the price.
+
+    False if the line mentions no payment: the price is then simply due.
+    """
+    mentions_payment = step.line.amount is not None or step.line.is_settled
+    return mentions_payment and step.can_tick and bool(step.left)
+
+
+def format_match_reason(step: ParticipantImportStep) -> str:
+    """Describe how an imported participant was identified, such as « E-mail » or « 2 homonymes »."""
+    if step.is_twice and step.reason is not ParticipantMatchReason.CHOSEN:
+        return _("Same name")
+    if step.action in (ParticipantImportAction.NOBODY, ParticipantImportAction.ELSEWHERE) or (
+        step.participant is None and not step.choices
+    ):
+        return ""
+    if step.reason is ParticipantMatchReason.NAMESAKES:
+        count = len({candidate.person_id for candidate in step.choices} - {None})
+        return ngettext("{count} namesake", "{count} namesakes", count)
+    return _(step.reason.label)
+
+
+def format_step_firm(step: ParticipantImportStep) -> str:
+    """Return the organisation of an imported participant, with a mention if its dues are late."""
+    firm = step.participant.organisation_name if step.participant else step.line.organisation
+    if step.is_late:
+        return _("{name}, late with dues", name=firm) if firm else _("late with dues")
+    return firm or ("" if step.participant else _("firm not given"))

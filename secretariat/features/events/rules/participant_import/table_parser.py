@@ -1,0 +1,407 @@
+"""Parse participants from a table: HelloAsso or Eventbrite export, form answers or spreadsheet."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import combinations, pairwise
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, check_amount
+from secretariat.core.text_normalization import collapse_spaces, is_named_in, is_same_name, name_key, split_words
+from secretariat.core.total_row_detection import is_likely_total
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.rules.participant_import.column_detection import (
+    ParticipantColumn,
+    normalize_list_header,
+)
+from secretariat.features.events.rules.participant_import.participant_line import (
+    ParticipantLine,
+    TicketOrderState,
+    clean_participant_name,
+    format_companion_name,
+    is_summary_label,
+    parse_email_or_note,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import ZERO, EventPrices, is_affirmative_answer
+from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
+from secretariat.formats.statements.date_and_amount_parsing import (
+    DAY_FIRST,
+    detect_date_order,
+    detect_decimal_mark,
+    parse_amount_cell,
+    parse_date_cell,
+)
+from secretariat.formats.table_types import ParsedTable, Row
+
+MAX_PARTICIPANT_LINES = 20_000
+_MAX_QUANTITY = 50
+_MAX_CELL_LENGTH = 200
+_UNNAMED = "inforequested"  # what Eventbrite writes for the name of somebody whom the buyer did not name
+_METHODS = {
+    "carte": PaymentMethod.CARD,
+    "cb": PaymentMethod.CARD,
+    "card": PaymentMethod.CARD,
+    "cheque": PaymentMethod.CHEQUE,
+    "check": PaymentMethod.CHEQUE,
+    "especes": PaymentMethod.CASH,
+    "espece": PaymentMethod.CASH,
+    "cash": PaymentMethod.CASH,
+    "virement": PaymentMethod.TRANSFER,
+    "transfer": PaymentMethod.TRANSFER,
+}
+_CANCELLED = (
+    "annul",
+    "cancel",
+    "refus",
+    "abandon",
+    "echec",
+    "echou",
+    "expir",
+    "delet",
+    "supprim",
+    "transferred",
+    "desinscri",
+)
+_UNPAID = ("attente", "pending", "unpaid", "impaye", "door", "invoice", "payer", "regler")
+_DISPUTED = ("contest", "litige", "disput", "chargeback")
+_PAID = ("pay", "regl", "paid", "encaiss", "recu", "valid")
+_NEGATIONS = ("non", "not", "pas")
+_CAME = ("checked", "scanne", "enregistre", "present")
+_SETTLED = frozenset(("oui", "yes", "x", "ok", "paye", "regle", "vrai", "true", "paid"))
+
+
+class InvalidParticipantListError(UserError):
+    """A table cannot be read as a list of participants."""
+
+
+def parse_participant_table(
+    table: ParsedTable, roles: Sequence[ParticipantColumn], title: str, prices: EventPrices, currency: Currency
+) -> list[ParticipantLine]:
+    """Parse a table into one participant line per ticket.
+
+    ``roles`` gives the role of each column; ``title`` and ``prices`` are the event's. Raises
+    ``InvalidParticipantListError`` for more than ``MAX_PARTICIPANT_LINES`` rows or an unreadable amount.
+    """
+    if len(table.rows) > MAX_PARTICIPANT_LINES:
+        raise InvalidParticipantListError(
+            N_("This list has more than {count} lines: is it the list of one event?"), count=MAX_PARTICIPANT_LINES
+        )
+    reader = _ParticipantTableReader(table, roles, prices, currency)
+    matching_titles = _find_closest_titles(
+        title, {reader.get_cell(row, ParticipantColumn.EVENT) for row in table.rows} - {""}
+    )
+    lines = [
+        line
+        if reader.get_cell(row, ParticipantColumn.EVENT) in ("", *matching_titles)
+        else replace(line, order=TicketOrderState.ELSEWHERE)
+        for row in table.rows
+        if not reader.is_footer(row)
+        for line in reader.parse_row(row)
+    ]
+    return _disambiguate_lines(_apply_refund_lines(lines))
+
+
+class _ParticipantTableReader:
+    def __init__(
+        self, table: ParsedTable, roles: Sequence[ParticipantColumn], prices: EventPrices, currency: Currency
+    ) -> None:
+        self._headers, self._currency = table.headers, currency
+        self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
+        self._prices = {prices.member, prices.guest, *(tariff.price for tariff in prices.tariffs)}
+        self._questions = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
+        self._fees = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
+        question_indexes = {normalize_list_header(table.headers[index]): index for index in self._questions}
+        self._question_by_price_column = {
+            index: question_indexes.get(normalize_list_header(table.headers[index]).removeprefix("montant "), index)
+            for index, role in enumerate(roles)
+            if role is ParticipantColumn.OPTION_AMOUNT
+        }
+
+        def collect_cells(*wanted_roles: ParticipantColumn) -> list[str]:
+            return [cell for role in wanted_roles for row in table.rows if (cell := self.get_cell(row, role))]
+
+        self._decimal_mark = detect_decimal_mark(collect_cells(ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
+        self._date_order = detect_date_order(collect_cells(ParticipantColumn.DAY), is_french=True) or DAY_FIRST
+        self._is_sold = ParticipantColumn.ORDER in self._index_by_role
+        self._has_attendance = self._is_sold and any(
+            _has_keyword(cell, _CAME) for cell in collect_cells(ParticipantColumn.STATUS)
+        )
+        self._family_first = is_column_family_first(
+            collect_cells(ParticipantColumn.NAME, ParticipantColumn.LAST_NAME), default=False
+        )
+        self._rows_per_order = Counter(collect_cells(ParticipantColumn.ORDER))
+        self._buyers: dict[str, str] = {}
+        self._companions: Counter[str] = Counter()
+
+    def get_cell(self, row: Row, role: ParticipantColumn) -> str:
+        """Return the cleaned text of the row's cell for a role; empty if no column has that role."""
+        return (
+            collapse_spaces(row.cells[self._index_by_role[role]])[:_MAX_CELL_LENGTH]
+            if role in self._index_by_role
+            else ""
+        )
+
+    def is_footer(self, row: Row) -> bool:
+        """Return whether a row holds totals rather than a participant."""
+        cells = (
+            self.get_cell(row, role)
+            for role in (ParticipantColumn.NAME, ParticipantColumn.FIRST_NAME, ParticipantColumn.LAST_NAME)
+        )
+        name = " ".join(cell for cell in cells if any(map(str.isalpha, cell)))
+        row_text = " ".join(row.cells)
+        has_amount = any(self.get_cell(row, role) for role in (ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
+        return "@" not in row_text and (is_summary_label(name or row_text) or (has_amount and is_likely_total(name)))
+
+    def parse_row(self, row: Row) -> Iterator[ParticipantLine]:
+        """Yield the participant of a row, then a companion for each extra ticket."""
+        line = self._parse_line(row)
+        if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):
+            line = self._build_companion(line, self._buyers.get(line.reference, line.reference))
+        self._buyers.setdefault(line.reference, line.name)
+        count, share = self._parse_quantity(row), line.amount
+        # the amount paid covers all the tickets
+        if line.amount is not None and ParticipantColumn.AMOUNT not in self._index_by_role:
+            share = (line.amount / count).quantize(Decimal(1).scaleb(-self._currency.decimals), "ROUND_DOWN")
+            line = replace(line, amount=line.amount - share * (count - 1))
+        yield line
+        for rank in range(1, count):
+            ticket = line.ticket and f"{line.ticket}+{rank}"
+            extra_line = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
+            yield replace(self._build_companion(extra_line, line.name), options={})
+
+    def _parse_quantity(self, row: Row) -> int:
+        # If each ticket of an order has its own row, the quantity is that of the whole order.
+        is_listed = (
+            ParticipantColumn.TICKET in self._index_by_role
+            and self._rows_per_order[self.get_cell(row, ParticipantColumn.ORDER)] > 1
+        )
+        quantity = "" if is_listed else self.get_cell(row, ParticipantColumn.QUANTITY)
+        return int(quantity) if quantity.isdecimal() and 0 < int(quantity) <= _MAX_QUANTITY else 1
+
+    def _subtract_fees(self, row: Row, paid: Decimal) -> Decimal:
+        """Subtract the site's fees if that leaves one of the event's prices, or else a round amount.
+
+        This is a guess, because exports do not state who bore the fees.
+        """
+        fees = [self._parse_amount(row, index) or ZERO for index in self._fees]
+        nets = [paid - fee for fee in (ZERO, *map(sum, combinations(fees, 2)), *fees) if fee < paid]
+        matching_nets = [net for net in nets if net / self._parse_quantity(row) in self._prices]
+        return (matching_nets or [net for net in nets if not net % 1] or [paid])[0]
+
+    def _build_companion(self, line: ParticipantLine, name: str) -> ParticipantLine:
+        self._companions[name] += 1
+        placeholder_name = format_companion_name(name, self._companions[name])
+        return replace(line, name=placeholder_name, last_name="", is_companion=True, is_payers_email=True)
+
+    def _parse_line(self, row: Row) -> ParticipantLine:
+        def cell(role: ParticipantColumn) -> str:
+            return self.get_cell(row, role)
+
+        payer = f"{cell(ParticipantColumn.PAYER_FIRST_NAME)} {cell(ParticipantColumn.PAYER_LAST_NAME)}".strip()
+        name, last_name = self._read_name(row, payer)
+        own_email = cell(ParticipantColumn.EMAIL) if name_key(cell(ParticipantColumn.EMAIL)) != _UNNAMED else ""
+        email, unusable = parse_email_or_note(own_email or cell(ParticipantColumn.PAYER_EMAIL))
+        status = cell(ParticipantColumn.STATUS)
+        amount = self._read_price(row)
+        is_refund = self._is_refund(row)
+        method, is_online = self._read_payment_method(row)
+        is_part, is_disputed = _has_keyword(status, ("partiel", "partial")), _has_keyword(status, _DISPUTED)
+        return ParticipantLine(
+            id=str(row.line),
+            number=row.line,
+            name=name,
+            last_name=last_name,
+            email=email,
+            organisation=cell(ParticipantColumn.ORGANISATION),
+            payer_email=cell(ParticipantColumn.PAYER_EMAIL) or email,
+            is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
+            note=" · ".join(
+                filter(None, (cell(ParticipantColumn.NOTE), unusable, status if is_part or is_disputed else ""))
+            ),
+            ticket=cell(ParticipantColumn.TICKET)
+            or (cell(ParticipantColumn.ORDER) and f"{cell(ParticipantColumn.ORDER)}/"),
+            reference=cell(ParticipantColumn.ORDER),
+            ordered_on=parse_date_cell(cell(ParticipantColumn.DAY), self._date_order),
+            status=status,
+            tariff=cell(ParticipantColumn.TARIFF),
+            amount=amount,
+            order=TicketOrderState.REFUNDED
+            if is_refund
+            else TicketOrderState.STANDS
+            if is_part
+            else _parse_order_state(status, cell(ParticipantColumn.ATTENDS)),
+            is_given_back=is_refund,
+            extras=self._read_extras(row, is_refund=is_refund),
+            discount=self._parse_amount(row, self._index_by_role.get(ParticipantColumn.DISCOUNT)) or ZERO,
+            is_paid=amount is not None and not is_disputed and self._is_marked_paid(row),
+            is_settled=amount is None
+            and " ".join(split_words(cell(ParticipantColumn.PAID))) in _SETTLED | _METHODS.keys(),
+            method=method,
+            is_online=is_online,
+            options={
+                self._get_question(index): collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
+                for index in self._questions
+                if row.cells[index]
+            },
+            came=_has_keyword(status, _CAME) if self._has_attendance else None,
+        )
+
+    def _read_name(self, row: Row, payer: str) -> tuple[str, str]:
+        """Return the full name and the last name of the attendee, or of the payer if the row names no attendee."""
+        first, last = self.get_cell(row, ParticipantColumn.FIRST_NAME), self.get_cell(row, ParticipantColumn.LAST_NAME)
+        if not (first and last):
+            full_name = self.get_cell(row, ParticipantColumn.NAME) or last or first or payer
+            parts = split_full_name(full_name, family_first=self._family_first)
+            first, last = parts.first_name, parts.last_name
+        name = clean_participant_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
+        return name, clean_participant_name(last)
+
+    def _read_price(self, row: Row) -> Decimal | None:
+        """Return the amount of a row, else what was paid less the buyer's fees, else ``None``."""
+        price = self._parse_amount(row, self._index_by_role.get(ParticipantColumn.AMOUNT))
+        # In a hand-made list, the « Payé » column may hold « oui » instead of an amount.
+        if price is None and (self._is_sold or any(map(str.isdecimal, self.get_cell(row, ParticipantColumn.PAID)))):
+            paid = self._parse_amount(row, self._index_by_role.get(ParticipantColumn.PAID))
+            return None if paid is None else self._subtract_fees(row, paid)
+        return price
+
+    def _is_refund(self, row: Row) -> bool:
+        return any(
+            self._has_minus(row, self._index_by_role[column])
+            for column in (ParticipantColumn.AMOUNT, ParticipantColumn.PAID)
+            if column in self._index_by_role
+        )
+
+    def _read_payment_method(self, row: Row) -> tuple[PaymentMethod, bool]:
+        """Return the payment method, and whether the payment was made online."""
+        text = f"{self.get_cell(row, ParticipantColumn.METHOD)} {self.get_cell(row, ParticipantColumn.PAID)}"
+        method = next((_METHODS[word] for word in split_words(text) if word in _METHODS), None)
+        status = self.get_cell(row, ParticipantColumn.STATUS)
+        is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in split_words(status)
+        return method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online
+
+    def _is_marked_paid(self, row: Row) -> bool:
+        """Return whether a row counts as paid; an order of a ticketing site does, unless a cell says otherwise."""
+        status = f"{self.get_cell(row, ParticipantColumn.STATUS)} {self.get_cell(row, ParticipantColumn.METHOD)}"
+        paid_text = self.get_cell(row, ParticipantColumn.PAID)
+        if _has_keyword(status, _UNPAID) or _has_negated_keyword(status, _PAID) or _has_keyword(paid_text, _UNPAID):
+            return False
+        return is_affirmative_answer(paid_text) if paid_text else self._is_sold
+
+    def _read_extras(self, row: Row, *, is_refund: bool) -> dict[str, Decimal]:
+        """Return the prices of the paid options by title; on a refund they are all positive."""
+        return {
+            self._get_question(title_index): -price if self._has_minus(row, price_index) and not is_refund else price
+            for price_index, title_index in self._question_by_price_column.items()
+            if (price := self._parse_amount(row, price_index))
+        }
+
+    def _get_question(self, index: int) -> str:
+        return collapse_spaces(self._headers[index]).removeprefix("Champ additionnel:").strip()[:_MAX_CELL_LENGTH]
+
+    def _has_minus(self, row: Row, index: int) -> bool:
+        return bool(row.cells[index]) and (parse_amount_cell(row.cells[index], self._decimal_mark) or 0) < 0
+
+    def _parse_amount(self, row: Row, index: int | None) -> Decimal | None:
+        if index is None or not (cell := row.cells[index]):
+            return None
+        cents = 0 if split_words(cell) in (("gratuit",), ("free",), ()) else parse_amount_cell(cell, self._decimal_mark)
+        try:
+            if cents is not None:
+                return check_amount(abs(Decimal(cents).scaleb(-2)), self._currency)
+        except UserError:
+            pass
+        raise InvalidParticipantListError(
+            N_("Line {line}: “{text}” below “{column}” is no amount. Correct it, or leave this column out."),
+            line=row.line,
+            text=cell[:40],
+            column=self._headers[index],
+        )
+
+
+def _has_keyword(cell: str, prefixes: tuple[str, ...]) -> bool:
+    """Return whether a word starts with one of the prefixes and is not negated (« non remboursé »)."""
+    return any(
+        word.startswith(prefixes) and before not in _NEGATIONS for before, word in pairwise(("", *split_words(cell)))
+    )
+
+
+def _has_negated_keyword(cell: str, prefixes: tuple[str, ...]) -> bool:
+    tokens = (word for word in split_words(cell) if word not in ("encore", "yet"))
+    return any(word.startswith(prefixes) and before in _NEGATIONS for before, word in pairwise(tokens))
+
+
+def _apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
+    """Offset each negative line against its sale, as a full or partial refund."""
+    sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
+    lines_by_index, net_paid, partial_refunds = dict(enumerate(lines)), dict[int, Decimal](), dict[int, int]()
+    for index, line in lines_by_index.items():
+        if line.order is TicketOrderState.STANDS and line.paid:
+            sold[line.ticket, name_key(line.name)].append(index)
+    for index, refund in enumerate(lines):
+        if (
+            refund.is_given_back
+            and refund.order is TicketOrderState.REFUNDED
+            and (sales := sold[refund.ticket, name_key(refund.name)])
+        ):
+            sale, amount = sales[-1], lines_by_index.pop(index).amount_with_options
+            line = lines_by_index[sale]
+            net_paid[sale] = net_paid.get(sale, line.paid) - amount
+            if net_paid[sale] <= ZERO:
+                lines_by_index[sales.pop()] = replace(line, order=TicketOrderState.REFUNDED)
+            elif line.ticket:
+                partial_refunds[index] = sale
+            else:  # without a ticket number, only the net amount can be recorded
+                lines_by_index[sale] = replace(line, discount=line.discount + amount)
+    lines_by_index |= {
+        index: replace(lines[index], kept=net_paid[sale])
+        for index, sale in partial_refunds.items()
+        if net_paid[sale] > ZERO
+    }
+    return list(lines_by_index.values())
+
+
+def _parse_order_state(status: str, attends: str) -> TicketOrderState:
+    if _has_keyword(status, ("rembours", "refund")):
+        return TicketOrderState.REFUNDED
+    if _has_keyword(status, _CANCELLED) or " ".join(split_words(status)) in ("not attending", "ne participe pas"):
+        return TicketOrderState.CANCELLED
+    is_declined = (attends and not is_affirmative_answer(attends)) or _has_keyword(
+        f"{attends} {status}", ("absent", "excus")
+    )
+    return TicketOrderState.DECLINED if is_declined else TicketOrderState.STANDS
+
+
+def _find_closest_titles(title: str, titles: set[str]) -> set[str]:
+    """Return the event titles of the file that share the most words with ``title``."""
+    shared = {name: len(set(split_words(name)) & set(split_words(title))) for name in titles}
+    return {name for name, count in shared.items() if count == max(shared.values())}
+
+
+def _disambiguate_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
+    """Make ticket numbers unique, and mark addresses shared by several people as the buyer's."""
+    names_by_email: defaultdict[str, set[str]] = defaultdict(set)
+    names_by_ticket: defaultdict[str, set[str]] = defaultdict(set)
+    for line in lines:
+        names_by_email[line.email.lower()].update(() if line.is_payers_email else (name_key(line.name),))
+        names_by_ticket[line.ticket].add(name_key(line.name))
+    seen: Counter[str] = Counter()
+    unique_lines = []
+    for line in lines:
+        ticket, is_numbered = line.ticket, not line.ticket.endswith("/")
+        if ticket and (not is_numbered or len(names_by_ticket[ticket]) > 1):
+            ticket = f"{ticket.removesuffix('/')}/{name_key(line.name)}"
+        seen[ticket] += not line.kept
+        if not is_numbered and seen[ticket] > 1:  # one order, the same name on two places
+            ticket += f"+{seen[ticket] - 1}"
+        is_shared = len(names_by_email[line.email.lower()]) > 1 and not _email_contains_name(line)
+        unique_lines.append(replace(line, ticket=ticket, is_payers_email=line.is_payers_email or is_shared))
+    return unique_lines
+
+
+def _email_contains_name(line: ParticipantLine) -> bool:
+    return is_named_in(line.name, line.email.partition("@")[0])

@@ -1,0 +1,302 @@
+"""Create, edit, cancel and export events; each change is one undoable action."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Sequence
+from datetime import date, datetime
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
+from secretariat.features.events import calendar_export, documents, queries
+from secretariat.features.events.commands import BulkEvent, CreateEvent, EditEvent, EventFields, PostponeEvent
+from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
+from secretariat.features.events.queries.event_duplication import load_event_child_records
+from secretariat.features.events.queries.half_days import load_half_days_to_sign
+from secretariat.features.events.rows import (
+    EventCardHolder,
+    EventDefaults,
+    EventDetail,
+    EventRow,
+    ParticipantSuggestion,
+    PromotedParticipant,
+    YearCounts,
+)
+from secretariat.features.events.rules import EventState, NonexistentTimeError, local_time_to_utc
+from secretariat.features.events.service.bulk_import_values import build_payment_values, build_registration_values
+from secretariat.features.events.service.kinds_and_venues import EventKindActions, resolve_built_in_kind
+from secretariat.features.events.service.registration_and_check_in import RegistrationActions, promote_waiting
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+
+
+class EventHasRegistrationsError(UserError):
+    """Raised when deleting an event that has registrations; it must be cancelled instead."""
+
+
+class EventInUseError(UserError):
+    """Raised when deleting an event that other records refer to."""
+
+
+class InvalidEventTransitionError(UserError):
+    """Raised when the event's current state does not allow the requested change."""
+
+
+class EventsService(EventKindActions, RegistrationActions):
+    """Manage events and their registrations."""
+
+    registrations = query_method(queries.load_registration_rows)
+    comers = query_method(queries.load_attendee_counts)
+
+    def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
+        """Return the events that overlap the inclusive date range, ordered by start."""
+        with self._store.read() as unit:
+            return queries.load_event_rows(unit.session, starts, ends, now=self._store.clock.now())
+
+    def load_committee_events(self, body_id: int) -> tuple[EventRow, ...]:
+        """Return all events of a club or commission, ordered by start."""
+        with self._store.read() as unit:
+            return queries.load_committee_events(unit.session, body_id, now=self._store.clock.now())
+
+    def year_rows(self, year: int) -> tuple[EventRow, ...]:
+        """Return the events of a calendar year, including draft, postponed and cancelled ones."""
+        return self.rows(date(year, 1, 1), date(year, 12, 31))
+
+    def detail(self, event_id: int) -> EventDetail:
+        """Return an event with its prices and registrations. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
+
+    def counts(self, year: int) -> YearCounts:
+        """Count the events held or planned in a year, excluding drafts and cancellations (domain 10.3)."""
+        with self._store.read() as unit:
+            return queries.count_year_events(unit.session, year, now=self._store.clock.now())
+
+    def identify_card_holder(self, event_id: int, text: str) -> EventCardHolder | None:
+        """Identify the holder of a scanned card or typed member number at an event.
+
+        Returns None if ``text`` is a name. Raises a ``UserError`` for an invalid card or an unknown number.
+        """
+        with self._store.read() as unit:
+            event = queries.load_event_row(unit.session, event_id, now=self._store.clock.now())
+            zone, _currency = queries.load_zone_and_currency(unit.session)
+            return find_card_holder(unit.session, event, text, self._store.clock.today(zone))
+
+    def search_people(self, text: str, limit: int = 20) -> tuple[ParticipantSuggestion, ...]:
+        """Find the people whose name or organisation contains every word, or else has a similar name."""
+        with self._store.read() as unit:
+            return queries.search_participants(unit.session, text, limit) or queries.fuzzy_search_participants(
+                unit.session, text, limit
+            )
+
+    def defaults(self) -> EventDefaults:
+        """Return the time zone, currency, territory and current date to use for a new event."""
+        with self._store.read() as unit:
+            zone, code = queries.load_zone_and_currency(unit.session)
+            territory = association_queries.load_territory(unit.session)
+        return EventDefaults(time_zone=zone, currency=code, today=self._store.clock.today(zone), territory=territory)
+
+    def create_event(self, command: CreateEvent) -> int:
+        """Create an event, with hours in the association's time zone, and return its id."""
+        with self._store.write(N_("Event “{title}” created"), title=command.title.strip()) as unit:
+            zone, code = queries.load_zone_and_currency(unit.session)
+            event = Event(
+                uid=f"{uuid.uuid4()}@secretariat",
+                time_zone=zone,
+                state=EventState.DRAFT if command.is_draft else EventState.OPEN,
+                changed_at=unit.now,
+            )
+            _apply_details(unit, event, command, zone, code)
+            return unit.add(event).id
+
+    def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
+        """Update an event and return the people promoted from the waiting list to any added places."""
+        with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
+            event = unit.edit(Event, command.event_id, command.version)
+            starts_at = event.starts_at
+            _apply_details(unit, event, command, event.time_zone, queries.load_zone_and_currency(unit.session)[1])
+            if event.state is EventState.POSTPONED and event.starts_at != starts_at:
+                event.state = EventState.OPEN  # the event now has a new date
+            _bump_sequence(unit, event)
+            return promote_waiting(unit, event)
+
+    def postpone(self, command: PostponeEvent) -> None:
+        """Move an event to a new date and time, or mark it as postponed without a date."""
+        with self._store.write(N_("Event “{title}” postponed")) as unit:
+            event = unit.load(Event, command.event_id, command.version)
+            unit.label(N_("Event “{title}” postponed"), title=event.title)
+            if event.state is EventState.CANCELLED:
+                raise InvalidEventTransitionError(N_("“{title}” is cancelled: restore it first."), title=event.title)
+            if command.starts_on and command.starts and command.ends_on and command.ends:
+                event.starts_at = local_time_to_utc(command.starts_on, command.starts, event.time_zone)
+                event.ends_at = local_time_to_utc(command.ends_on, command.ends, event.time_zone)
+                event.state = EventState.OPEN
+            else:
+                event.state = EventState.POSTPONED
+            _bump_sequence(unit, event)
+
+    def cancel_event(self, event_id: int, version: int | None = None) -> None:
+        """Cancel an event; it keeps its registrations but is no longer counted."""
+        self._set_state(event_id, version, EventState.CANCELLED, N_("Event “{title}” cancelled"))
+
+    def open_event(self, event_id: int, version: int | None = None) -> None:
+        """Open an event for registration, whether it was a draft, closed, cancelled or postponed."""
+        self._set_state(event_id, version, EventState.OPEN, N_("Event “{title}” opened"))
+
+    def close_registrations(self, event_id: int, version: int | None = None) -> None:
+        """Stop taking registrations; walk-ins can still be added at check-in."""
+        self._set_state(event_id, version, EventState.CLOSED, N_("Registrations for “{title}” closed"))
+
+    def delete_event(self, event_id: int, version: int | None = None) -> None:
+        """Delete an event. Raises ``EventHasRegistrationsError`` if anyone ever registered."""
+        with self._store.write(N_("Event “{title}” deleted")) as unit:
+            event = unit.load(Event, event_id, version)
+            unit.label(N_("Event “{title}” deleted"), title=event.title)
+            _delete_event(unit, event)
+
+    def delete_events(self, event_ids: Sequence[int]) -> None:
+        """Delete several events; none is deleted if one of them has registrations."""
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
+            for event in events:
+                _delete_event(unit, event)
+
+    def cancel_events(self, event_ids: Sequence[int]) -> None:
+        """Cancel several events, skipping those already cancelled."""
+        labels = N_("Event “{title}” cancelled"), N_("{count} events cancelled")
+        self._set_field_on_events(event_ids, Event.state.key, EventState.CANCELLED, labels)
+
+    def open_events(self, event_ids: Sequence[int]) -> None:
+        """Open or restore several events, skipping those already open."""
+        labels = N_("Event “{title}” opened"), N_("{count} events opened")
+        self._set_field_on_events(event_ids, Event.state.key, EventState.OPEN, labels)
+
+    def assign_events_to_committee(self, event_ids: Sequence[int], body_id: int | None) -> None:
+        """Assign events to a club or commission, or to none if ``body_id`` is None."""
+        labels = N_("Event “{title}” changed"), N_("{count} events changed")
+        self._set_field_on_events(event_ids, Event.body_id.key, body_id, labels)
+
+    def add_events_in_bulk(self, events: Sequence[BulkEvent]) -> list[int]:
+        """Insert many events with their registrations in one undoable step; return their ids in order."""
+        with self._store.write(N_("{count} events added"), count=len(events)) as unit:
+            zone, code = queries.load_zone_and_currency(unit.session)
+            ids = unit.allocate_ids(Event, len(events))
+            rows, people = [], []
+            for event_id, bulk in zip(ids, events, strict=True):
+                values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, code)}
+                name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
+                uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
+                rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
+                people.extend(build_registration_values(event_id, bulk, values))
+            unit.insert_rows(Event, rows)
+            unit.insert_rows(Registration, people)
+            unit.insert_rows(RegistrationPayment, build_payment_values(events, people))
+            return ids
+
+    def export_calendar(self, target: Path, starts: date, ends: date) -> int:
+        """Write the events of a date range, except drafts, to an iCalendar file; return their number."""
+        with self._store.read() as unit:
+            events = calendar_export.load_calendar_events(unit.session, starts, ends)
+        calendar_export.write_events_calendar(target, events)
+        return len(events)
+
+    def write_attendance_sheet(self, event_id: int, target: Path, progress: Progress | None = None) -> int:
+        """Write the PDF attendance sheet that participants sign, and return its page count."""
+        with self._store.read() as unit:
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
+            detail = queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
+            half_days = load_half_days_to_sign(unit.session, detail.row)
+        document = documents.build_event_attendance_sheet(association, logo, detail, half_days)
+        return write_attendance_sheet(target, document, progress=progress)
+
+    def _set_field_on_events(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            events = [event for event in events if getattr(event, name) != value]
+            if not events:
+                raise InvalidEventTransitionError(N_("These events are so already: nothing was changed."))
+            _set_journal_label(unit, events, *labels)
+            for event in events:
+                setattr(event, name, value)
+                _bump_sequence(unit, event)
+
+    def _set_state(self, event_id: int, version: int | None, state: EventState, label: str) -> None:
+        with self._store.write(label) as unit:
+            event = unit.load(Event, event_id, version)
+            unit.label(label, title=event.title)
+            if event.state is state:
+                raise InvalidEventTransitionError(N_("“{title}” is in this state already."), title=event.title)
+            event.state = state
+            _bump_sequence(unit, event)
+
+
+def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, plural: str) -> None:
+    if len(events) == 1:
+        unit.label(singular, title=events[0].title)
+    else:
+        unit.label(plural, count=len(events))
+
+
+def _delete_event(unit: WriteUnit, event: Event) -> None:
+    """Delete an event with its dependent rows; its copies are kept and unlinked."""
+    if queries.load_registration_states(unit.session, event.id):
+        raise EventHasRegistrationsError(
+            N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
+        )
+    for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
+        copy.copied_from_id = None
+    for part in load_event_child_records(unit.session, event.id):
+        unit.delete(part)
+    message = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
+    unit.delete(event, while_used=EventInUseError(message, title=event.title))
+
+
+def _bump_sequence(unit: WriteUnit, event: Event) -> None:
+    """Increment the sequence number so that calendars accept the update (RFC 5545)."""
+    event.sequence += 1
+    event.changed_at = unit.now
+
+
+def _apply_details(unit: WriteUnit, event: Event, details: EventFields, zone: str, code: str) -> None:
+    for name, value in _build_column_values(unit, details, zone, code).items():
+        setattr(event, name, value)
+
+
+def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, code: str) -> dict[str, Any]:
+    """Convert entered details to column values. Raises ``ValidationError`` for a bad time or amount."""
+    errors: dict[str, UserError] = {}
+    moments: dict[str, datetime] = {}
+    for field, on, local_time in (
+        ("starts", details.starts_on, details.starts),
+        ("ends", details.ends_on, details.ends),
+    ):
+        try:
+            moments[f"{field}_at"] = local_time_to_utc(on, local_time, zone)
+        except NonexistentTimeError as error:
+            errors[field] = error
+    prices: dict[str, Decimal] = {}
+    for field, amount in (("member_price", details.member_price), ("guest_price", details.guest_price)):
+        try:
+            prices[field] = check_amount(amount, get_currency(code))
+        except UserError as error:
+            errors[field] = error
+    if errors:
+        raise ValidationError(errors)
+    return (
+        Event.column_values(details)
+        | moments
+        | prices
+        | {"kind": resolve_built_in_kind(unit, details.kind, details.kind_id)}
+    )

@@ -1,0 +1,251 @@
+"""Read, preview and import a participant list in one undoable action."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import func, select
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import name_key
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.events import queries
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
+from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.queries.participant_import import (
+    find_event_with_same_tickets,
+    load_participant_import_context,
+)
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
+from secretariat.features.events.rules import EventState, RegistrationState
+from secretariat.features.events.rules.participant_import.column_detection import (
+    detect_participant_columns,
+    restore_first_data_row,
+)
+from secretariat.features.events.rules.participant_import.event_matching import (
+    extract_event_hints,
+    mentions_event_title,
+    score_event_match,
+)
+from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.person_matching import ParticipantCandidateKind
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ADDING_ACTIONS,
+    ParticipantImportAction,
+    ParticipantImportContext,
+    ParticipantImportPlan,
+    ParticipantImportStep,
+    PlannedRegistration,
+)
+from secretariat.features.events.service.registration_and_check_in import (
+    RegistrationsClosedError,
+    lock_event,
+    promote_waiting,
+)
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+_YEAR = timedelta(days=365)
+_PAST_DAY_WEIGHT = 4  # tickets are usually imported before their event, so past events rank lower
+
+
+class ParticipantImportActions(BaseService):
+    """Import participants from pasted text and from the files of ticket sites."""
+
+    def read_participant_file(self, source: Path, progress: Progress | None = None) -> ParticipantFile:
+        """Read a table of participants in any supported format and detect the role of its columns.
+
+        Raises an error if the file is unreadable or the user cancels.
+        """
+        from secretariat.formats.sandboxed_readers import open_table
+
+        table = restore_first_data_row(open_table(source, progress=progress))
+        roles, has_name_header = detect_participant_columns(table)
+        return ParticipantFile(name=source.name, table=table, held=roles, has_known_headers=has_name_header)
+
+    def guess_events_for_file(self, source: Path, progress: Progress | None = None) -> tuple[EventRow, ...]:
+        """Return the events within a year of today that a participant file may be for, likeliest first.
+
+        Events whose title or date the file mentions come first, then the nearest. Raises like
+        ``read_participant_file``.
+        """
+        file = self.read_participant_file(source, progress)
+        with self._store.read() as unit:
+            return self._rank_events(unit, extract_event_hints(file.name, file.table, file.held))
+
+    def _find_better_event(self, unit: ReadUnit, file: ParticipantFile, event: EventRow) -> EventRow | None:
+        hints = extract_event_hints(file.name, file.table, file.held)
+        current_score = score_event_match(hints, event.title, event.starts_on)
+        named = (row for row in self._rank_events(unit, hints) if mentions_event_title(hints, row.title))
+        return next((row for row in named if score_event_match(hints, row.title, row.starts_on) > current_score), None)
+
+    def _rank_events(self, unit: ReadUnit, hints: str) -> tuple[EventRow, ...]:
+        today = self._today(unit)
+        rows = queries.load_event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
+
+        def rank(row: EventRow) -> tuple[int, int]:
+            ahead = (row.starts_on - today).days
+            return -score_event_match(
+                hints, row.title, row.starts_on
+            ), ahead if ahead >= 0 else -_PAST_DAY_WEIGHT * ahead
+
+        return tuple(sorted((row for row in rows if row.state is not EventState.CANCELLED), key=rank))
+
+    @pause_gc()
+    def preview_import(self, command: ImportParticipants) -> ParticipantImportDetail:
+        """Match a participant list with the directory, without writing anything.
+
+        Pass the result's context to ``plan_participant_import``. Raises ``NotFoundError``,
+        ``InvalidParticipantListError``, or ``RegistrationsClosedError`` for a cancelled event.
+        """
+        with self._store.read() as unit:
+            session, now = unit.session, self._store.clock.now()
+            row = queries.load_event_row(session, command.event_id, now=now)
+            context = load_participant_import_context(
+                session, _check_not_cancelled(unit.get(Event, row.id)), command, now
+            )
+            return ParticipantImportDetail(
+                event=row,
+                currency=queries.load_zone_and_currency(session)[1],
+                context=context,
+                named_event=self._find_better_event(unit, command.file, row) if command.file else None,
+                elsewhere=find_event_with_same_tickets(session, row.id, context),
+            )
+
+    @pause_gc()
+    def import_participants(self, command: ImportParticipants) -> ParticipantImportResult:
+        """Apply the ticked lines of a participant list as one undoable action.
+
+        Unknown people of known firms become contacts, never members. Works even if registrations are closed; a list
+        with nothing new changes nothing. Raises like ``preview_import``.
+        """
+        with self._store.write("") as unit:
+            event = _check_not_cancelled(lock_event(unit, command.event_id))
+            context = load_participant_import_context(unit.session, event, command, unit.now)
+            planned = plan_participant_import(context, command.answers)
+            ids = _write_registrations(unit, event, planned.ticked, context.today)
+            _write_payments(unit, context, planned.ticked, ids)
+            _set_journal_label(unit, event, planned)
+            return ParticipantImportResult(
+                plan=planned,
+                added_ids=tuple(
+                    ids[step.registration.key]
+                    for step in planned.ticked
+                    if step.registration and step.action in ADDING_ACTIONS
+                ),
+                promoted=promote_waiting(unit, event) if planned.count(ParticipantImportAction.WITHDRAW) else (),
+            )
+
+
+def _check_not_cancelled(event: Event) -> Event:
+    if event.state is EventState.CANCELLED:
+        raise RegistrationsClosedError(N_("“{title}” is cancelled: restore it first."), title=event.title)
+    return event
+
+
+def _write_registrations(
+    unit: WriteUnit, event: Event, steps: Sequence[ParticipantImportStep], today: date
+) -> dict[object, int]:
+    """Store each registration as its last step leaves it; return the registration ids by key."""
+    registrations = {step.registration.key: step.registration for step in steps if step.registration is not None}
+    people = _write_contacts(unit, [step for step in steps if step.action in ADDING_ACTIONS], today)
+    new: dict[object, dict[str, Any]] = {}
+    for key, registration in registrations.items():
+        values = _build_column_values(registration) | ({"person_id": people[key]} if key in people else {})
+        if registration.id is None:
+            new[key] = values | {"event_id": event.id, "registered_at": unit.now}
+            continue
+        row = unit.get(Registration, registration.id)
+        if row.state is RegistrationState.CANCELLED and registration.state is not row.state:
+            row.registered_at, row.is_walk_in = unit.now, False
+        if registration.state is not RegistrationState.PRESENT:
+            row.arrived_at = None
+        for name, value in values.items():
+            setattr(row, name, value)
+    inserted = unit.insert_rows(Registration, list(new.values()))
+    return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
+        zip(new, inserted, strict=True)
+    )
+
+
+def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
+    participant = registration.who
+    identity = Registration.column_values(participant) | {"folded_name": name_key(participant.name)}
+    return Registration.column_values(registration) | identity | {"options": dict(registration.options) or None}
+
+
+def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], today: date) -> dict[object, int]:
+    """Create the new contacts, without a role; return their person ids by registration key."""
+    new = [
+        (step.registration, step.line)
+        for step in steps
+        if step.registration and step.registration.who.sort is ParticipantCandidateKind.NEW_CONTACT
+    ]
+    if not new:
+        return {}
+    last = select(Contact.organisation_id, func.max(Contact.position)).group_by(Contact.organisation_id)
+    positions = dict(unit.session.execute(last).all())
+    ids, people, contacts = unit.allocate_ids(Party, len(new)), [], []
+    for id_, (registration, line) in zip(ids, new, strict=True):
+        parts, firm_id = split_full_name(line.name), registration.who.organisation_id or 0
+        first, family = parts.first_name, parts.last_name
+        if line.number:  # a file's columns identify the last name
+            first, family = line.name.removesuffix(line.last_name).strip(), line.last_name
+        contact = NewContact(first_name=first, last_name=family, email=line.own_email)
+        positions[firm_id] = positions.get(firm_id, -1) + 1
+        people.append(build_person_values(id_, contact))
+        contacts.append(build_contact_values(firm_id, id_, contact, positions[firm_id], today))
+    unit.insert_rows(Party, people)
+    unit.insert_rows(Contact, contacts)
+    return {registration.key: id_ for id_, (registration, _line) in zip(ids, new, strict=True)}
+
+
+def _write_payments(
+    unit: WriteUnit, context: ParticipantImportContext, steps: Sequence[ParticipantImportStep], ids: dict[object, int]
+) -> None:
+    rows, open_on = [], load_first_unlocked_date(unit.session)
+    for step in steps:
+        if step.registration is None or not step.money:
+            continue
+        values = RegistrationPayment.column_values(step.line) | {
+            "registration_id": ids[step.registration.key],
+            "amount": step.money,
+            "paid_on": max(open_on, context.get_order_date(step.line) if step.money > 0 else context.today),
+            "payer_email": step.line.payer_email if step.line.is_online else "",
+        }
+        if step.replaced_payment is None:
+            rows.append(values)
+        else:
+            payment = unit.get(RegistrationPayment, step.replaced_payment.id or 0)
+            for name in values.keys() - {"paid_on", "method"}:  # a file may lack both
+                setattr(payment, name, values[name])
+    unit.insert_rows(RegistrationPayment, rows)
+
+
+def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:
+    added = [step for step in planned.ticked if step.action in ADDING_ACTIONS]
+    if not added:
+        unit.label(N_("List of “{title}” brought up to date"), title=event.title)
+    elif len(added) == 1:
+        messages = {
+            ParticipantImportAction.REGISTER: N_("{name} registered for “{title}”"),
+            ParticipantImportAction.WAIT: N_("{name} put on the waiting list of “{title}”"),
+            ParticipantImportAction.PRESENT: N_("{name} checked in"),
+        }
+        unit.label(messages[added[0].action], name=added[0].name, title=event.title)
+    elif planned.count(ParticipantImportAction.PRESENT) == len(added):
+        unit.label(N_("{count} people noted as present at “{title}”"), count=len(added), title=event.title)
+    elif planned.count(ParticipantImportAction.REGISTER) == len(added):
+        unit.label(N_("{count} people registered for “{title}”"), count=len(added), title=event.title)
+    else:
+        unit.label(N_("{count} people put on the list of “{title}”"), count=len(added), title=event.title)

@@ -1,0 +1,379 @@
+"""Register participants, manage the waiting list and check people in."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_time
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.events import queries
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.ticket_prices_and_payments import (
+    load_event_prices,
+    load_registration_payments,
+    load_registration_price_category,
+)
+from secretariat.features.events.rows import (
+    EventCheckInResult,
+    PromotedParticipant,
+    RegistrationResult,
+    RegistrationRow,
+)
+from secretariat.features.events.rules import (
+    TAKES_REGISTRATIONS,
+    EventState,
+    RegistrationState,
+    can_promote_waiting,
+    count_free_places,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    ZERO,
+    ParticipantPriceCategory,
+    sum_ticket_payments,
+)
+from secretariat.features.events.service.half_day_check_in import start_half_day_check_in
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Gender, infer_gender
+
+_SETTABLE_STATES = frozenset(
+    {
+        RegistrationState.REGISTERED,
+        RegistrationState.CONFIRMED,
+        RegistrationState.EXCUSED,
+        RegistrationState.ABSENT,
+    }
+)
+
+
+class AlreadyRegisteredError(UserError):
+    """Raised when the person is already registered for the event."""
+
+
+class ParticipantAlreadyPresentError(UserError):
+    """Raised when the participant is already checked in."""
+
+
+class ParticipantNotPresentError(UserError):
+    """Raised when undoing the check-in of a participant who was not checked in."""
+
+
+class RegistrationsClosedError(UserError):
+    """The event takes no registrations."""
+
+
+class InvalidRegistrationStateError(UserError):
+    """Raised when a registration cannot be put in the requested state."""
+
+
+class RegistrationActions(BaseService):
+    """Provide the registration and check-in methods of the events service."""
+
+    def register(self, command: RegisterParticipant) -> RegistrationResult:
+        """Register a person for an event, on the waiting list if it is full."""
+        with self._store.write(N_("{name} registered")) as unit:
+            event = lock_event(unit, command.event_id)
+            _check_registrations_open(event)
+            row = _build_or_reuse_registration(unit, event, command)
+            if _put_on_list(unit, event, row) is RegistrationState.WAITING:
+                unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
+            else:
+                unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
+            return replace(
+                _build_registration_result(unit, row, ()),
+                is_late=_get_pricing_status(unit, event, row) is ParticipantPriceCategory.LATE,
+            )
+
+    def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
+        """Register and check in a person who came unannounced, even if the event is full."""
+        with self._store.write(N_("{name} added at the door")) as unit:
+            event = lock_event(unit, command.event_id)
+            _check_not_cancelled(event)
+            row = _build_or_reuse_registration(unit, event, command)
+            half_day = start_half_day_check_in(unit, event, at)
+            row.is_walk_in = True
+            row.state = RegistrationState.PRESENT
+            row.arrived_at = _get_arrival_time(unit, event, at)
+            unit.label(N_("{name} added at the door of “{title}”"), name=row.name, title=event.title)
+            unit.add(row)
+            if half_day:
+                half_day.mark_present(row)
+            return _build_check_in(unit, row, event)
+
+    def check_in(self, registration_id: int, at: datetime | None = None) -> EventCheckInResult:
+        """Record a participant's arrival; a person on the waiting list gets a place.
+
+        If the event has several half-days, only the current one is marked as attended and each needs its own check-in.
+        """
+        with self._store.write(N_("{name} checked in")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id)
+            unit.label(N_("{name} checked in"), name=row.name)
+            _check_not_cancelled(event)
+            half_day = start_half_day_check_in(unit, event, at)
+            is_here = half_day.has_attended(row) if half_day else row.state is RegistrationState.PRESENT
+            if is_here and row.arrived_at is None:
+                raise ParticipantAlreadyPresentError(N_("{name} is noted as present already."), name=row.name)
+            if is_here and row.arrived_at is not None:
+                raise ParticipantAlreadyPresentError(
+                    N_("{name} is already here, checked in at {time}."),
+                    name=row.name,
+                    time=format_time(row.arrived_at.astimezone(ZoneInfo(event.time_zone)).time()),
+                )
+            had_waited = row.state is RegistrationState.WAITING
+            row.state = RegistrationState.PRESENT
+            row.arrived_at = _get_arrival_time(unit, event, at)
+            if half_day:
+                half_day.mark_present(row)
+            return replace(_build_check_in(unit, row, event), had_waited=had_waited)
+
+    def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
+        """Cancel a participant's check-in; a walk-in's registration is cancelled too."""
+        with self._store.write(N_("Check-in of {name} withdrawn")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Check-in of {name} withdrawn"), name=row.name)
+            half_day = start_half_day_check_in(unit, event)
+            attended_other = half_day is not None and half_day.has_attended_another(row)
+            if row.state is not RegistrationState.PRESENT or (
+                half_day and attended_other and not half_day.has_attended(row)
+            ):
+                raise ParticipantNotPresentError(N_("{name} was not checked in."), name=row.name)
+            row.arrived_at = None
+            if half_day:
+                half_day.unmark_present(row)
+            if attended_other:
+                return _build_registration_result(unit, row, ())
+            row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.WAITING
+            unit.session.flush()
+            if (
+                not row.is_walk_in
+                and count_free_places(event.capacity, queries.load_registration_states(unit.session, event.id)) != 0
+            ):
+                row.state = RegistrationState.REGISTERED
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+    def cancel_registration(self, registration_id: int, version: int | None = None) -> RegistrationResult:
+        """Withdraw a registration; the first person waiting takes the place."""
+        with self._store.write(N_("Registration of {name} withdrawn")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Registration of {name} withdrawn"), name=row.name)
+            if row.state is RegistrationState.CANCELLED:
+                raise InvalidRegistrationStateError(
+                    N_("The registration of {name} is withdrawn already."), name=row.name
+                )
+            row.state = RegistrationState.CANCELLED
+            row.arrived_at = None
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+    def mark_registration(
+        self, registration_id: int, state: RegistrationState, version: int | None = None
+    ) -> RegistrationResult:
+        """Mark a registration as registered, confirmed, excused or absent.
+
+        A freed place goes to the first person waiting.
+        """
+        with self._store.write(N_("Registration of {name} changed")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Registration of {name} changed"), name=row.name)
+            if state not in _SETTABLE_STATES:
+                raise InvalidRegistrationStateError(
+                    N_("A registration is marked registered, confirmed, excused or absent.")
+                )
+            if state is row.state:
+                raise InvalidRegistrationStateError(N_("{name} is in this state already."), name=row.name)
+            had_a_place = row.state is not RegistrationState.WAITING and unit.now >= event.starts_at
+            if state is RegistrationState.ABSENT and not had_a_place:
+                raise InvalidRegistrationStateError(
+                    N_("Only who has a place when the event begins can be absent: “Mark as excused”.")
+                )
+            needs_place = state in {RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
+            row.state, row.arrived_at = RegistrationState.WAITING if needs_place else state, None
+            unit.session.flush()
+            if (
+                needs_place
+                and count_free_places(event.capacity, queries.load_registration_states(unit.session, event.id)) != 0
+            ):
+                row.state = state
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+
+def promote_waiting(unit: WriteUnit, event: Event) -> tuple[PromotedParticipant, ...]:
+    """Give an event's free places to the waiting list, in order, and return the people promoted.
+
+    Does nothing once the event has started, because they could not be notified.
+    """
+    unit.session.flush()
+    if not can_promote_waiting(event.state, event.starts_at, unit.now):
+        return ()
+    free = count_free_places(event.capacity, queries.load_registration_states(unit.session, event.id))
+    registrations = [
+        unit.get(Registration, registration_id)
+        for registration_id in queries.load_waiting_list_ids(unit.session, event.id, free)
+    ]
+    for row in registrations:
+        row.state = RegistrationState.REGISTERED
+    unit.session.flush()
+    return tuple(
+        copy_fields(
+            PromotedParticipant, row, registration_id=row.id, phone=queries.find_participant_phone(unit.session, row)
+        )
+        for row in registrations
+    )
+
+
+def lock_event(unit: WriteUnit, event_id: int) -> Event:
+    """Load and lock an event until the unit ends, so that the last place is never given twice."""
+    event = unit.session.get(Event, event_id, with_for_update=True)
+    if event is None:
+        raise NotFoundError(N_("This event no longer exists: it was deleted elsewhere."))
+    return event
+
+
+def _load_registration_and_event(
+    unit: WriteUnit, registration_id: int, version: int | None = None
+) -> tuple[Registration, Event]:
+    event = lock_event(unit, unit.get(Registration, registration_id).event_id)
+    return unit.load(Registration, registration_id, version), event
+
+
+def _check_registrations_open(event: Event) -> None:
+    if event.state not in TAKES_REGISTRATIONS:
+        raise RegistrationsClosedError(
+            N_("“{title}” takes no more registrations: reopen it, or add the person at the door."), title=event.title
+        )
+
+
+def _check_not_cancelled(event: Event) -> None:
+    if event.state is EventState.CANCELLED:
+        raise RegistrationsClosedError(N_("“{title}” is cancelled: nobody is checked in."), title=event.title)
+
+
+def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    row = Registration(
+        event_id=event.id,
+        person_id=command.person_id,
+        organisation_id=command.organisation_id,
+        name=capitalize_name(collapse_spaces(command.name)),
+        organisation_name=collapse_spaces(command.organisation_name),
+        email=collapse_spaces(command.email),
+        note=collapse_spaces(command.note),
+        registered_at=unit.now,
+        state=RegistrationState.REGISTERED,
+    )
+    if command.person_id is not None:
+        person = unit.get(Party, command.person_id)
+        row.name = row.name or person.name
+        row.email = row.email or person.email
+    row.folded_name = name_key(row.name)
+    if command.organisation_id is not None and not row.organisation_name:
+        organisation = unit.get(Party, command.organisation_id)
+        # An organisation without a contact registers under its own name: do not repeat that name.
+        row.organisation_name = "" if organisation.folded_name == row.folded_name else organisation.name
+    elif command.organisation_id is None and command.person_id is None:
+        # A stand is often taken under the member's own name.
+        row.organisation_id = queries.find_member_organisation_id(unit.session, row.organisation_name or row.name)
+    row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+    return row
+
+
+def _get_pricing_status(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
+    return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
+
+
+def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
+    is_full = count_free_places(event.capacity, queries.load_registration_states(unit.session, event.id)) == 0
+    row.state = RegistrationState.WAITING if is_full else RegistrationState.REGISTERED
+    return unit.add(row).state
+
+
+def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    """Return a new registration, or the person's cancelled one if it still holds a payment.
+
+    Raises ``AlreadyRegisteredError`` if the person has an active registration.
+    """
+    row = _build_registration(unit, event, command)
+    duplicates = list(_iter_same_person(unit, event, row))
+    if any(duplicate.state is not RegistrationState.CANCELLED for duplicate in duplicates):
+        raise AlreadyRegisteredError(
+            N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title
+        )
+    former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
+    if former is None:
+        return row
+    former.registered_at, former.is_walk_in = unit.now, False
+    for name in Registration.column_values(command).keys() - {"name"}:
+        setattr(former, name, getattr(row, name) or getattr(former, name))
+    return former
+
+
+def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
+    """Return another active registration of the same person for the event, or None."""
+    return next(
+        (
+            duplicate
+            for duplicate in _iter_same_person(unit, event, row)
+            if duplicate.state is not RegistrationState.CANCELLED
+        ),
+        None,
+    )
+
+
+def _iter_same_person(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:
+    """Yield the other registrations of the same person, or of the same name and organisation."""
+    for other in queries.load_registration_rows(unit.session, event.id):
+        if other.id == row.id:
+            continue
+        if row.person_id is not None and other.person_id is not None:
+            is_same = other.person_id == row.person_id
+        else:
+            organisations = {name_key(row.organisation_name), name_key(other.organisation_name)}
+            is_same = is_same_name(other.name, row.name) and (len(organisations) == 1 or "" in organisations)
+        if is_same:
+            yield other
+
+
+def _build_registration_result(
+    unit: WriteUnit, row: Registration, promoted: tuple[PromotedParticipant, ...]
+) -> RegistrationResult:
+    unit.session.flush()
+    rank = 0
+    if row.state is RegistrationState.WAITING:
+        rank = queries.load_waiting_list_ids(unit.session, row.event_id, None).index(row.id) + 1
+    return RegistrationResult(
+        name=row.name,
+        state=row.state,
+        rank=rank,
+        promoted=promoted,
+        is_member=queries.is_member(unit.session, row.organisation_id, row.person_id),
+    )
+
+
+def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> datetime | None:
+    """Return ``at`` or the current time; None after the event, when the real time is unknown."""
+    return at or (unit.now if unit.now < event.ends_at else None)
+
+
+def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
+    unit.session.flush()
+    person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
+    paid = (
+        sum_ticket_payments(load_registration_payments(unit.session, Registration.id == row.id)[row.id])
+        if row.price
+        else ZERO
+    )
+    return copy_fields(
+        EventCheckInResult,
+        row,
+        registration_id=row.id,
+        left=max(ZERO, row.price - paid),
+        is_feminine=person is not None and infer_gender(person.civility) is Gender.WOMAN,
+        arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
+        is_member=queries.is_member(unit.session, row.organisation_id, row.person_id),
+    )

@@ -1,0 +1,247 @@
+"""Manage the holder, price and payments of event registrations (decision 055)."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.models import Association
+from secretariat.features.events import queries
+from secretariat.features.events.commands.tickets_and_participant_import import (
+    EditRegistration,
+    RecordTicketPayment,
+    RenameReason,
+    SetTicketTypes,
+)
+from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
+from secretariat.features.events.queries import registration_balances
+from secretariat.features.events.queries.participant_import import load_directory_index
+from secretariat.features.events.queries.ticket_prices_and_payments import (
+    late_pay_as_guests,
+    load_event_prices,
+    load_registration_price_category,
+)
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import (
+    ParticipantCandidateKind,
+    match_participants,
+)
+from secretariat.features.events.rules.ticket_prices_and_balances import ZERO, TicketPaymentEntry, sum_ticket_payments
+from secretariat.features.events.service.participant_import import ParticipantImportActions
+from secretariat.features.events.service.registration_and_check_in import (
+    AlreadyRegisteredError,
+    find_duplicate_registration,
+    lock_event,
+)
+from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.rename_and_convert_party import record_rename, update_party_names
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+
+class NoOverpaymentError(UserError):
+    """Raised when keeping an overpayment although no refund is due."""
+
+
+class TicketsService(ParticipantImportActions):
+    """Import participants, correct registrations, and manage tariffs, options and ticket payments."""
+
+    late_pay_as_guests = query_method(late_pay_as_guests)
+    refunds_due = query_method(registration_balances.load_registrations_to_refund)
+    unpaid_registrations = query_method(registration_balances.load_unpaid_registrations)
+    cheques_unseen = query_method(registration_balances.load_unbanked_ticket_cheques)
+
+    def edit_registration(self, command: EditRegistration) -> None:
+        """Correct the holder and price of a registration; a changed name is matched again.
+
+        For a person of the directory, the command must state whether the name was misspelt, which also corrects their
+        record, or another person attends. Raises ``ValidationError``.
+        """
+        with self._store.write(N_("Registration of {name} changed"), name=capitalize_name(command.name)) as unit:
+            event = lock_event(unit, unit.get(Registration, command.registration_id).event_id)
+            row = unit.edit(Registration, command.registration_id, command.version)
+            email = command.email
+            if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
+                email = _relink_registration(unit, row, command)
+            elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
+                _rename_person(unit, row, command.name)
+            row.name, row.folded_name, row.email = capitalize_name(command.name), name_key(command.name), email
+            row.tariff, row.options, row.note = command.tariff, dict(command.options) or None, command.note
+            if command.price is None:
+                prices = load_event_prices(unit.session, event)
+                base_price = prices.get_base_price(
+                    load_registration_price_category(unit.session, row, event, prices), command.tariff
+                )
+                row.price = base_price + prices.compute_options_price(command.options)
+            else:
+                row.price = _validate_amount(unit, "price", command.price)
+
+    def record_payment(self, command: RecordTicketPayment) -> None:
+        """Record a payment or refund for a registration; it is not a dues payment and is in no account.
+
+        Raises ``ValidationError`` for a future date or a refund above the amount paid, and a ``UserError`` for a likely
+        duplicate.
+        """
+        with self._store.write("") as unit:
+            row, amount = (
+                _lock_registration(unit, command.registration_id),
+                _validate_amount(unit, "amount", command.amount),
+            )
+            code = queries.load_zone_and_currency(unit.session)[1]
+            if command.paid_on > self._today(unit):
+                raise ValidationError(
+                    {"paid_on": UserError(N_("This day is still to come: note the money once it has moved."))}
+                )
+            if command.is_refund and amount > row.paid:
+                message = N_("Only {amount} was paid: no more is given back.")
+                raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
+            new = TicketPaymentEntry(-amount if command.is_refund else amount, command.paid_on, command.method, id=0)
+            if not command.is_another:
+                _check_not_duplicate(row, new, command.paid, code)
+            message = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
+            unit.label(message, amount=format_money(amount, code), name=row.name)
+            unit.save(RegistrationPayment, None, command, amount=new.amount)
+
+    def delete_payment(self, payment_id: int) -> None:
+        """Delete a ticket payment recorded by mistake. Raises ``NotFoundError``."""
+        with self._store.write("") as unit:
+            payment = unit.get(RegistrationPayment, payment_id)
+            unit.label(N_("Payment of {name} taken away"), name=unit.get(Registration, payment.registration_id).name)
+            unit.delete(payment)
+
+    def keep_overpaid(self, registration_id: int) -> None:
+        """Record that the association keeps a registration's overpayment instead of refunding it.
+
+        Raises ``NoOverpaymentError`` if there is none.
+        """
+        with self._store.write("") as unit:
+            row = _lock_registration(unit, registration_id)
+            if row.left >= 0:
+                raise NoOverpaymentError(N_("Nothing is to be given back to {name}."), name=row.name)
+            amount_text = format_money(-row.left, queries.load_zone_and_currency(unit.session)[1])
+            unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
+            unit.get(Registration, row.id).kept -= row.left
+
+    def set_ticket_types(self, command: SetTicketTypes) -> None:
+        """Replace an event's tariffs and options; existing registrations keep their price.
+
+        Raises ``ValidationError`` for an invalid price.
+        """
+        with self._store.write("") as unit:
+            event = lock_event(unit, command.event_id)
+            check_value_unchanged(
+                command.previous,
+                (load_event_prices(unit.session, event).ticket_types, late_pay_as_guests(unit.session)),
+            )
+            unit.label(N_("Tariffs and options of “{title}” changed"), title=event.title)
+            ticket_types = [
+                ticket_type._replace(
+                    name=collapse_spaces(ticket_type.name),
+                    price=_validate_amount(unit, f"price_{index}", ticket_type.price),
+                )
+                for index, ticket_type in enumerate(command.ticket_types)
+                if ticket_type.name.strip()
+            ]
+            query = select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)
+            rows = list(unit.session.scalars(query))
+            for row in rows[len(ticket_types) :]:
+                unit.delete(row)
+            for index, ticket_type in enumerate(ticket_types):
+                row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
+                row.name, row.price, row.is_tariff = ticket_type
+                unit.add(row)
+            for association in unit.session.scalars(select(Association)):
+                association.late_pay_as_guests = command.late_pay_as_guests
+
+
+def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow:
+    event = lock_event(unit, unit.get(Registration, registration_id).event_id)
+    return next(row for row in queries.load_registration_rows(unit.session, event.id) if row.id == registration_id)
+
+
+def _check_not_duplicate(
+    row: RegistrationRow, new: TicketPaymentEntry, displayed_paid: Decimal | None, code: str
+) -> None:
+    """Reject a repeated amount that has the same date or exceeds the balance.
+
+    Also reject any amount if the total paid is no longer ``displayed_paid``.
+    """
+    # a bank line covers the payment, so the total does not change
+    if sum_ticket_payments((*row.payments, new)) == row.paid:
+        return
+    is_beyond = not min(ZERO, row.left) <= new.amount <= max(ZERO, row.left)
+    for payment in row.payments:
+        if payment.amount == new.amount and (payment.on == new.on or is_beyond):
+            message = N_("{amount} from {name} are noted already, received on {date}.")
+            refund_message = N_("{amount} were given back to {name} already, on {date}.")
+            raise DuplicatePaymentError(
+                message if new.amount > 0 else refund_message,
+                amount=format_money(abs(new.amount), code),
+                name=row.name,
+                date=format_short_date(payment.on),
+            )
+    if displayed_paid not in (None, row.paid):
+        raise DuplicatePaymentError(
+            N_("What {name} has paid changed meanwhile: it is {amount} now."),
+            name=row.name,
+            amount=format_money(row.paid, code),
+        )
+
+
+def _validate_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+    try:
+        return check_amount(amount, get_currency(queries.load_zone_and_currency(unit.session)[1]))
+    except UserError as error:
+        raise ValidationError({field: error}) from error
+
+
+def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegistration) -> str:
+    """Link a registration to the person with its new name and organisation, if the match is certain.
+
+    Returns the e-mail address to use, which is never that of the replaced person.
+    """
+    is_renamed, email = name_key(command.name) != row.folded_name, command.email
+    if row.person_id is not None and is_renamed and command.renaming is None:
+        raise ValidationError({"renaming": UserError(N_("Say whether the name was misspelt, or somebody else comes."))})
+    index = load_directory_index(unit.session)
+    person_id, firm = row.person_id, index.find_firm(command.organisation_name)
+    firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id
+    if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
+        email = email if person_id is None or email != row.email else ""
+        line = ParticipantLine(id="", name=command.name, organisation=command.organisation_name, email=email)
+        (match,) = match_participants([line], index)
+        candidate = (
+            match.choices[0] if match.is_sure and match.choices[0].sort is ParticipantCandidateKind.KNOWN else None
+        )
+        person_id, firm_id = (candidate.person_id, candidate.organisation_id) if candidate else (None, firm_id)
+        email = email or next(iter(candidate.emails if candidate else ()), "")
+        organisation_name = (candidate and candidate.organisation_name) or command.organisation_name
+    else:
+        organisation_name = command.organisation_name
+        if is_renamed:
+            _rename_person(unit, row, command.name)
+    after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
+    event = unit.get(Event, row.event_id)
+    if find_duplicate_registration(unit, event, after) is not None:
+        message = N_("{name} is already on the list of “{title}”.")
+        raise ValidationError(
+            {"name": AlreadyRegisteredError(message, name=capitalize_name(command.name), title=event.title)}
+        )
+    row.person_id, row.organisation_id, row.organisation_name = person_id, firm_id, organisation_name
+    return email
+
+
+def _rename_person(unit: WriteUnit, row: Registration, name: str) -> None:
+    person, parts = unit.get(Party, row.person_id or 0), split_full_name(capitalize_name(name))
+    before, person.first_name, person.last_name = person.name, parts.first_name, parts.last_name
+    update_party_names(person)
+    record_rename(unit, person, before)

@@ -1,0 +1,160 @@
+"""Run the operations of the check-in panel and show their results."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import WriteToParticipantsRoute
+from secretariat.db.change_feed import Changes
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.letter_templates import REGISTRATION
+from secretariat.features.events.rows import (
+    EventCardHolder,
+    EventCheckInResult,
+    EventDetail,
+    PromotedParticipant,
+    RegistrationResult,
+    RegistrationRow,
+)
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.ui import checkin_messages
+from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
+from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+
+
+class EventCheckInController(QObject):
+    """Run registrations and check-ins.
+
+    ``done`` signals readiness for the next name, ``refused`` a failed attempt; ``identified`` carries the card holder.
+    """
+
+    done = Signal()
+    refused = Signal()
+    identified = Signal(object)
+
+    def __init__(
+        self, context: UiContext, result: CheckInResultBanner, participant_actions: ParticipantActions
+    ) -> None:
+        super().__init__(result)
+        self._context, self._result, self._participant_actions = context, result, participant_actions
+        self._last_checked_in_id: int | None = None
+        self.detail: EventDetail | None = None
+        result.undo_requested.connect(self._undo_last)
+        context.feed.changed.connect(self._on_data_changed)
+
+    def show_message(self, message: checkin_messages.CheckInMessage, **follow_up: Any) -> None:
+        """Show a message below the scan field; ``follow_up`` takes ``next_text`` and ``on_next``."""
+        self._last_checked_in_id = None
+        self._result.show_message(*message, **follow_up)
+
+    def identify(self, text: str) -> None:
+        """Look up the holder of a card or member number and emit ``identified``."""
+        detail = self.detail
+        if detail is not None:
+            self._run(lambda app: app.events.identify_card_holder(detail.row.id, text), self._on_identified)
+
+    def check_in(self, registration_id: int, **error_follow_up: Any) -> None:
+        """Check in a participant; ``error_follow_up`` defines the link shown with an error."""
+        self._run(lambda app: app.events.check_in(registration_id), self._on_checked_in, **error_follow_up)
+
+    def add(self, command: RegisterParticipant, *, is_here: bool) -> None:
+        """Register a person, as a checked-in walk-in if ``is_here``."""
+        if is_here:
+            self._run(lambda app: app.events.add_walk_in(command), self._on_checked_in)
+        else:
+            self._run(
+                lambda app: app.events.register(command),
+                lambda placed: self._finish_with_message(checkin_messages.build_registered_message(placed)),
+            )
+
+    def withdraw_check_in(self, registration_id: int) -> None:
+        """Undo a check-in; offer to check in a person who only attended an earlier half-day."""
+        self._result.hide()
+        instead = {"next_text": pgettext("door", "Check in"), "on_next": partial(self.check_in, registration_id)}
+        self._run(lambda app: app.events.undo_check_in(registration_id), self._on_registration_changed, **instead)
+
+    def withdraw(self, registration: RegistrationRow) -> None:
+        """Cancel a registration."""
+        self._run(
+            lambda app: app.events.cancel_registration(registration.id, registration.version),
+            self._on_registration_changed,
+        )
+
+    def mark(self, registration: RegistrationRow, state: RegistrationState) -> None:
+        """Mark a participant as expected, confirmed, excused or absent."""
+        self._run(
+            lambda app: app.events.mark_registration(registration.id, state, registration.version),
+            self._on_registration_changed,
+        )
+
+    def show_promoted(self, promoted: Sequence[PromotedParticipant]) -> None:
+        """Show the people promoted from the waiting list, with a link to e-mail them."""
+        if promoted and self.detail is not None:
+            registration_ids = tuple(person.registration_id for person in promoted if person.email)
+            write = partial(
+                self._context.go_to, WriteToParticipantsRoute(self.detail.row.id, REGISTRATION.name, registration_ids)
+            )
+            follow_up = {"next_text": pgettext("mail", "Write"), "on_next": write} if registration_ids else {}
+            self.show_message(checkin_messages.build_promotion_message(promoted), **follow_up)
+
+    def _on_data_changed(self, changes: Changes) -> None:
+        """Hide the last result after an undo or redo, because it may no longer be true."""
+        if changes.kind != "do":
+            self._last_checked_in_id = None
+            self._result.hide()
+
+    def _run(
+        self, work: Callable[[Application], Any], on_done: Callable[[Any], object], **error_follow_up: Any
+    ) -> None:
+        app, on_error = self._context.app, partial(self._show_error, **error_follow_up)
+        if app is not None:
+            act(self._context, lambda _progress: work(app), on_done=on_done, on_refused=on_error, owner=self)
+
+    def _on_identified(self, bearer: EventCardHolder | None) -> None:
+        if bearer is not None:
+            self.identified.emit(bearer)
+
+    def _on_checked_in(self, check_in: EventCheckInResult) -> None:
+        self._last_checked_in_id = check_in.registration_id
+        message, follow_up = checkin_messages.build_arrival_message(check_in), dict[str, Any]()
+        if check_in.left and self.detail is not None:
+            message = checkin_messages.add_amount_due(message, check_in, self.detail.currency)
+            follow_up = {"next_text": _("Paid…"), "on_next": partial(self._open_payment_form, check_in.registration_id)}
+        self._result.show_message(*message, can_undo=True, **follow_up)
+        self.done.emit()
+
+    def _open_payment_form(self, registration_id: int) -> None:
+        for row in self.detail.registrations if self.detail is not None else ():
+            if row.id == registration_id and self.detail is not None:
+                self._result.hide()
+                self._participant_actions.record_payment(self.detail, row)
+
+    def _finish_with_message(self, message: checkin_messages.CheckInMessage) -> None:
+        self.show_message(message)
+        self.done.emit()
+
+    def _on_registration_changed(self, placed: RegistrationResult) -> None:
+        """Show any resulting promotion from the waiting list or move onto it."""
+        if placed.promoted:
+            self.show_promoted(placed.promoted)
+        elif placed.state is RegistrationState.WAITING:
+            self.show_message(checkin_messages.build_registered_message(placed))
+
+    def _show_error(self, error: UserError, **follow_up: Any) -> None:
+        self.show_message(checkin_messages.CheckInMessage("warn", str(error)), **follow_up)
+        self.refused.emit()
+
+    def _undo_last(self) -> None:
+        if self._last_checked_in_id is not None:
+            last, self._last_checked_in_id = self._last_checked_in_id, None
+            self.withdraw_check_in(last)
+            self.done.emit()

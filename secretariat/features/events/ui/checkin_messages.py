@@ -1,0 +1,94 @@
+"""Build the result messages of the check-in panel."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.features.events.rows import (
+    EventCardHolder,
+    EventCheckInResult,
+    PromotedParticipant,
+    RegistrationResult,
+)
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.ui import event_text
+
+
+class CheckInMessage(NamedTuple):
+    """Hold a check-in message; ``tone`` is ok, warn or bad."""
+
+    tone: str
+    text: str
+    detail: str = ""
+
+
+def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
+    """Build the message for a check-in, with the arrival time unless it was recorded after the event."""
+    where = event_text.format_affiliation(check_in.organisation_name, is_member=check_in.is_member)
+    if check_in.arrived_at is None:
+        text = pgettext("she", "{name} was here") if check_in.is_feminine else pgettext("he", "{name} was here")
+        return CheckInMessage("ok", text.format(name=check_in.name), where)
+    text = pgettext("she", "{name} is here") if check_in.is_feminine else pgettext("he", "{name} is here")
+    time_template = (
+        pgettext("she", "checked in at {time}") if check_in.is_feminine else pgettext("he", "checked in at {time}")
+    )
+    time = locale_formatting.format_time(check_in.arrived_at.time())
+    if check_in.had_waited:
+        waited = _("Was on the waiting list: this is one place more. “Undo” if there is none.")
+        return CheckInMessage("warn", text.format(name=check_in.name), waited)
+    return CheckInMessage("ok", text.format(name=check_in.name), f"{where} · {time_template.format(time=time)}")
+
+
+def add_amount_due(message: CheckInMessage, check_in: EventCheckInResult, currency: str) -> CheckInMessage:
+    """Turn a check-in message into a warning that shows the amount still to pay."""
+    left = _("{amount} to pay", amount=locale_formatting.format_money(check_in.left, currency))
+    return CheckInMessage("warn", message.text, f"{left} · {message.detail}")
+
+
+def build_registered_message(result: RegistrationResult) -> CheckInMessage:
+    """Build the message that confirms a registration or gives its rank on the waiting list."""
+    if result.state is not RegistrationState.WAITING:
+        late = _("At the guest price: dues are late.") if result.is_late else ""
+        return CheckInMessage("warn" if late else "ok", _("{name} is registered", name=result.name), late)
+    before = result.rank - 1
+    return CheckInMessage(
+        "warn",
+        _("{name} is on the waiting list, no. {rank}", name=result.name, rank=result.rank),
+        ngettext("{count} person comes before.", "{count} people come before.", before)
+        if before
+        else _("The first place freed is theirs."),
+    )
+
+
+def build_not_registered_message(holder: EventCardHolder) -> CheckInMessage:
+    """Build the warning for a valid card or member number whose holder is not registered."""
+    return CheckInMessage("warn", _("{name} is not registered", name=holder.name), holder.organisation_name)
+
+
+def build_ambiguous_card_message(holder: EventCardHolder, names: Sequence[str], *, are_here: bool) -> CheckInMessage:
+    """Build the warning for an organisation's card that may refer to several people."""
+    if not names:
+        return CheckInMessage(
+            "warn", _("Nobody is registered for {name}", name=holder.name), _("Enter: choose who comes.")
+        )
+    hint = _("Choose who has come: ↓, then Enter.") if are_here else _("On the list already.")
+    return CheckInMessage("warn", ", ".join(names), hint)
+
+
+def build_promotion_message(promoted: Sequence[PromotedParticipant]) -> CheckInMessage:
+    """Build the message that lists the people promoted from the waiting list and how to contact them."""
+    names = ", ".join(person.name for person in promoted)
+    text = ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names)
+    if len(promoted) == 1:
+        phone = locale_formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
+        contact_details = " · ".join(filter(None, (phone, promoted[0].email)))
+        return CheckInMessage(
+            "warn", text, contact_details or _("Neither telephone nor e-mail is known: find a way to tell them.")
+        )
+    phone_numbers = [
+        f"{person.name} {locale_formatting.format_phone(person.phone)}" for person in promoted if person.phone
+    ]
+    return CheckInMessage("warn", text, " · ".join(phone_numbers) or _("Tell them: they do not know it yet."))

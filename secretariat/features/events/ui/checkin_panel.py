@@ -1,0 +1,393 @@
+"""Show an event's check-in panel: scan field, last result and participant list."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from pathlib import Path
+
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QFocusEvent, QKeyEvent
+from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.association.rules.signed_qr_codes import is_card_number, is_scanned_code
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
+from secretariat.features.events.rules import EventState, EventStatus, RegistrationState
+from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
+from secretariat.features.events.rules.participant_import.person_matching import ParticipantCandidateKind
+from secretariat.features.events.ui import checkin_messages, event_text
+from secretariat.features.events.ui.checkin_controller import EventCheckInController
+from secretariat.features.events.ui.checkin_widgets import (
+    CheckInResultBanner,
+    CheckInSuggestions,
+    ScanField,
+    build_participant_menu,
+)
+from secretariat.features.events.ui.event_and_participant_columns import build_participant_columns, sort_participants
+from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.mobile_checkin.ui.start_button import MobileCheckInButton
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.basic_controls import column, divider_line, label, row
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+REFOCUS_DELAY_MS = 5_000
+
+
+class EventCheckInPanel(QWidget):
+    """Register participants before the event's date and check them in from that date on."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._detail: EventDetail | None = None
+        self._typed = self._sent = ""
+        self.title = label("", "strong")
+        self.status_label = label("", "small")
+        self.field = ScanField()
+        self.namesake_hint = label(
+            _("Registered already, below. Enter: somebody else of this name."), "small", wrap=True
+        )
+        self.namesake_hint.hide()
+        self.result = CheckInResultBanner()
+        self.participant_actions = ParticipantActions(context, self)
+        self.controller = EventCheckInController(context, self.result, self.participant_actions)
+        self._suggestions = CheckInSuggestions(self, self.field)
+        box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
+        self.phones = MobileCheckInButton(context)
+        self._heading = row((self.title, 1), self.status_label, spacing=0)
+        box.add(row((self._heading, 1), self.phones), self.field, self.namesake_hint, self.result)
+        self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
+        self.people = RowTableView(self.model, row_height=44, lead=12, name=_("People"))
+        self.people.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        self.people.horizontalHeader().hide()
+        self.people.setMinimumHeight(44)
+        self.people.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)  # it scrolls by itself
+        self.empty = label("", "small", wrap=True)
+        self.empty.setContentsMargins(16, 12, 16, 12)
+        self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self.setLayout(column(box, divider_line(), (self.empty, 1), (self.people, 1), spacing=0))
+        self._refocus_timer = make_debounce_timer(self, REFOCUS_DELAY_MS, self._take_focus_back)
+        self._connect()
+
+    def _connect(self) -> None:
+        self.field.textChanged.connect(self._filter)
+        self.field.returnPressed.connect(self._on_return_pressed)
+        self.field.list_pasted.connect(self.open_import)
+        self.field.down_pressed.connect(self._go_to_people)
+        self.field.installEventFilter(self)
+        self.people.installEventFilter(self)
+        self._suggestions.arrived.connect(self._check_in)
+        self._suggestions.person_chosen.connect(self._add_person)
+        self._suggestions.guest_named.connect(self._add_guest)
+        self.phones.returned.connect(self.field.setFocus)
+        self.phones.scanned.connect(self.controller.identify)
+        self.controller.done.connect(self._focus_for_next)
+        self.controller.refused.connect(self._restore_input)
+        self.controller.identified.connect(self._on_identified)
+        self.people.activated_row.connect(self._on_row_activated)
+        self.people.edit_requested.connect(self._edit)
+        self.people.remove_requested.connect(self._withdraw)
+        self.people.menu_requested.connect(self._open_menu)
+
+    # Display
+
+    def set_detail(self, detail: EventDetail) -> None:
+        """Show an event's participants; the last result stays visible if the event is the same."""
+        is_other = self._detail is None or self._detail.row.id != detail.row.id
+        self._detail = self.controller.detail = detail
+        if is_other:
+            self.field.clear()
+            self.result.hide()
+        is_check_in = self.is_check_in
+        self.title.setText(_("Check-in at the door") if is_check_in else _("Registrations"))
+        self.field.setPlaceholderText(
+            _("Scan the badge or type a name") if is_check_in else _("Type a name to register")
+        )
+        self.field.setAccessibleName(_("Check in: badge or name") if is_check_in else _("Register: name"))
+        self.field.setToolTip(_("Somebody unknown: “Name, organisation”, then Enter."))
+        self.field.setEnabled(detail.row.state is not EventState.CANCELLED)
+        self.status_label.setText(self._format_status(detail))
+        self.status_label.setVisible(bool(self.status_label.text()))
+        self.phones.set_event(detail.row)
+        directions = QBoxLayout.Direction
+        self._heading.setDirection(directions.LeftToRight if self.phones.isHidden() else directions.TopToBottom)
+        self.model.replace(sort_participants(detail.registrations, is_over=self._is_over()))
+        self._show_people()
+
+    def _show_people(self) -> None:
+        """Show the participants that match the typed text, or a message if there are none."""
+        has_any = bool(self.model.shown_count())
+        self.people.setVisible(has_any)
+        self.empty.setVisible(not has_any)
+        self.namesake_hint.setVisible(
+            has_any and not self.is_check_in and self.model.shown_count() < len(self.model.rows)
+        )
+        message = _("Nobody has registered yet.")
+        if self.can_import:
+            hint = _("Paste a list or an e-mail in the field, or drop the file of HelloAsso or Eventbrite here.")
+            message = f"{message}\n{hint}"
+        if self.model.rows:
+            message = _("Nobody of this name is registered. Enter: add them.")
+        near = find_similar_names(self.field.text(), (row.name for row in self.model.rows)) if not has_any else ()
+        self.empty.setText("\n".join((message, " ".join((_("Nearby names:"), ", ".join(near))))) if near else message)
+
+    @property
+    def is_check_in(self) -> bool:
+        """Return whether people are checked in rather than registered: from the event's date on."""
+        return self._detail is not None and self._detail.row.starts_on <= self._today()
+
+    def _format_status(self, detail: EventDetail) -> str:
+        since = detail.check_in_since
+        if self.is_check_in and since is not None and detail.row.status is EventStatus.RUNNING:
+            return _("running since {time}", time=locale_formatting.format_time(since.time()))
+        if self._is_over() and detail.registrations:
+            return _("↓ passes, Space: has signed")
+        free = detail.row.free_count
+        if free is None or self.is_check_in:
+            return ""
+        return (
+            _("no place left")
+            if free == 0
+            else ngettext(
+                "{count} place free of {total}", "{count} places free of {total}", free, total=detail.row.capacity
+            )
+        )
+
+    def _today(self) -> date:
+        app, detail = self._context.app, self._detail
+        return date.max if app is None or detail is None else app.clock.today(detail.time_zone)
+
+    def _is_over(self) -> bool:
+        return self._detail is not None and self._detail.row.status is EventStatus.HELD
+
+    def _format_second_line(self, row: RegistrationRow) -> str:
+        return "" if self._detail is None else event_text.format_participant_subtitle(row, self._detail)
+
+    @property
+    def can_import(self) -> bool:
+        return self._detail is not None and self.field.isEnabled() and self.participant_actions.may_record
+
+    def open_import(self, source: Path | str) -> None:
+        """Open the participant import preview for a file or pasted text."""
+        if self._detail is not None and self.can_import:
+            self.result.hide()  # its undo link would refer to another person
+            self.participant_actions.open_import(self._detail, source)
+
+    def _edit(self, registration: RegistrationRow) -> None:
+        if self._detail is not None:
+            self.participant_actions.edit(self._detail, registration)
+
+    # Typing and scanning
+
+    def _filter(self, text: str) -> None:
+        is_name = not is_scanned_code(text) and not is_participant_list(text)
+        self.model.set_search(text.split(",")[0] if is_name else "")
+        self._show_people()
+
+    def _on_return_pressed(self) -> None:
+        text = self.field.text().strip()
+        if not text or self._detail is None:
+            return
+        if is_scanned_code(text) or is_card_number(text):
+            self._consume_input()
+            self._sent = ""  # a rejected code is not restored: nobody corrects one by hand
+            self.controller.identify(text)
+            return
+        if is_participant_list(text):
+            self._consume_input()
+            self.open_import(text)
+            return
+        self.field.selectAll()  # the next name may come before the answer
+        matches = list(self.model.shown_rows())
+        if self.is_check_in and len(matches) == 1:
+            self._check_in(matches[0])
+        elif self.is_check_in and matches:
+            self._suggestions.choose_among(matches)
+        else:
+            self._search(text)
+
+    def _on_identified(self, bearer: EventCardHolder) -> None:
+        """Handle an identified card without a popup, because the next scan may have started."""
+        matches = [registration for registration in self.model.rows if registration.id in bearer.registration_ids]
+        if self.is_check_in and len(matches) == 1:
+            self.controller.check_in(matches[0].id)
+            return
+        if len(bearer.people) == 1 and not matches:
+            (person,) = bearer.people
+            self.controller.show_message(
+                checkin_messages.build_not_registered_message(bearer),
+                next_text=_("Add"),
+                on_next=lambda: self._add_person(person),
+            )
+        else:
+            self.controller.show_message(
+                checkin_messages.build_ambiguous_card_message(
+                    bearer, [registration.name for registration in matches], are_here=self.is_check_in
+                )
+            )
+        # The name filters the list below, and is selected so that the next scan overwrites it.
+        self._sent = bearer.name
+        self._restore_input()
+
+    def _search(self, text: str) -> None:
+        app = self._context.app
+        if app is None:
+            return
+        self._typed = text
+        # there is no time for a dialog during check-in
+        should_parse = "," in text and not self.is_check_in and self.can_import
+        command = (
+            ImportParticipants(event_id=self._detail.row.id, text=text)
+            if should_parse and self._detail is not None
+            else None
+        )
+
+        def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
+            lines = app.tickets.preview_import(command).context.lines if command is not None else ()
+            is_new_contact = any(
+                candidate.sort is ParticipantCandidateKind.NEW_CONTACT
+                for match in lines
+                for candidate in match.choices[:1]
+            )
+            return None if is_new_contact else app.events.search_people(text.split(",")[0])
+
+        act(self._context, find_choices, on_done=self._on_search_done)
+
+    def _on_search_done(self, choices: Sequence[ParticipantSuggestion] | None) -> None:
+        """Show the suggestions; None means a new contact of a known firm, handled like pasted text."""
+        if self.field.text().strip() != self._typed:
+            return
+        if choices is None:
+            self._consume_input()
+            self.open_import(self._typed)
+        else:
+            self._suggestions.show_suggestions(self._typed, choices)
+
+    def _search_again(self, text: str) -> None:
+        """Search the directory for another person with the same name."""
+        self.field.setText(text)
+        self.field.selectAll()
+        self._search(text)
+
+    def _add_person(self, choice: ParticipantSuggestion) -> None:
+        assert self._detail is not None
+        self._consume_input()
+        self.controller.add(
+            RegisterParticipant(
+                event_id=self._detail.row.id,
+                person_id=choice.person_id,
+                organisation_id=choice.organisation_id,
+                name=choice.name if choice.person_id is None else "",
+                email=choice.email,
+            ),
+            is_here=self.is_check_in,
+        )
+
+    def _add_guest(self, name: str, organisation: str) -> None:
+        assert self._detail is not None
+        self._consume_input()
+        self.controller.add(
+            RegisterParticipant(event_id=self._detail.row.id, name=name, organisation_name=organisation),
+            is_here=self.is_check_in,
+        )
+
+    def _consume_input(self) -> None:
+        """Remember and clear the input at once, because the next scan may arrive before the result."""
+        self._sent = self.field.text()
+        self.field.clear()
+
+    def _restore_input(self) -> None:
+        """Restore and select the rejected input, unless the next name is being typed."""
+        if self._sent and not self.field.text():
+            self.field.setText(self._sent)
+            self.field.selectAll()
+        self.field.setFocus()
+
+    def _check_in(self, registration: RegistrationRow) -> None:
+        self._consume_input()
+        text = self._sent.strip() or registration.name
+        self.controller.check_in(
+            registration.id, next_text=_("Another person"), on_next=lambda: self._search_again(text)
+        )
+
+    def _on_row_activated(self, registration: RegistrationRow) -> None:
+        """Toggle a participant's check-in, or edit the registration before the event's date."""
+        if not self.is_check_in or registration.state is RegistrationState.CANCELLED:
+            self._edit(registration)
+        elif registration.state is RegistrationState.PRESENT:
+            self.controller.withdraw_check_in(registration.id)
+        else:
+            self._check_in(registration)
+
+    def _withdraw(self, rows: Sequence[RegistrationRow]) -> None:
+        if rows:
+            self.controller.withdraw(rows[0])
+
+    # Menus and focus
+
+    def _open_menu(self, position: QPoint, rows: Sequence[RegistrationRow]) -> None:
+        if not rows or self._detail is None:
+            return
+        menu = build_participant_menu(
+            self,
+            rows[0],
+            toggle=self._on_row_activated if self.is_check_in else None,
+            mark=self.controller.mark,
+            withdraw=lambda registration: self._withdraw((registration,)),
+            extra_actions=self.participant_actions.iter_registration_actions(self._detail, rows[0]),
+        )
+        menu.popup(position)
+
+    def _focus_for_next(self) -> None:
+        """Focus the input field, unless the user is ticking the list after the event."""
+        if not (self._is_over() and self.people.hasFocus()):
+            self.field.setFocus()
+
+    def focus_registration(self, registration_id: int | None) -> None:
+        """Select and focus a registration, or else focus the input field."""
+        if registration_id is not None:
+            self.field.clear()
+        is_selected = registration_id is not None and self.people.select_id(registration_id)
+        (self.people if is_selected else self.field).setFocus()
+
+    def _go_to_people(self) -> None:
+        if self.model.shown_count():
+            self.people.setFocus()
+            if self.people.current_row() is None:
+                self.people.step(1)
+
+    def eventFilter(self, watched: QWidget, event: QEvent) -> bool:  # type: ignore[override]
+        """Redirect typing and scans from the list to the field, so that Enter does not act on a row.
+
+        While the event runs, the field also regains the focus after 5 s without typing.
+        """
+        kind = event.type()
+        typed = event.text() if isinstance(event, QKeyEvent) and kind == QEvent.Type.KeyPress else ""
+        if watched is self.people and typed.strip() and typed.isprintable() and self.field.isEnabled():
+            self.field.setFocus()
+            self.field.setText(typed)
+            return True
+        if watched is self.people and typed == " " and self._is_over() and (registration := self.people.current_row()):
+            if registration.state not in (RegistrationState.PRESENT, RegistrationState.CANCELLED):
+                self._check_in(registration)
+            self.people.step(1)
+            return True
+        if watched is self.people and kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):
+            self._refocus_timer.start()
+        elif watched is self.field and isinstance(event, QFocusEvent) and event.gotFocus():
+            self._refocus_timer.stop()
+        return False
+
+    def _take_focus_back(self) -> None:
+        is_running = self._detail is not None and self._detail.row.status is EventStatus.RUNNING
+        if is_running and self.people.hasFocus() and QApplication.activePopupWidget() is None:
+            self.field.setFocus()

@@ -1,0 +1,233 @@
+"""Provide the widgets of the check-in panel: scan field, result banner and menus."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence
+from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.events.rows import ParticipantSuggestion, RegistrationRow
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
+from secretariat.features.events.ui.participant_actions import ParticipantMenuEntry
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.barcode_scanner import set_accepts_scans
+from secretariat.ui.icons import icon
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
+
+
+class ScanField(QLineEdit):
+    """Accept scanned or typed input. Enter submits, Down moves to the list and Escape clears."""
+
+    down_pressed = Signal()
+    list_pasted = Signal(str)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        set_prop(self, large=True)
+        set_accepts_scans(self)
+        self._scan = self.addAction(icon("scan", "text2", 18), QLineEdit.ActionPosition.LeadingPosition)
+        theme.current().changed.connect(self._recolour)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Clear the field on Escape, and signal the Down key or a pasted participant list."""
+        if event.key() == Qt.Key.Key_Escape and self.text():
+            self.clear()
+            return
+        if event.matches(QKeySequence.StandardKey.Paste) and is_participant_list(
+            pasted := QApplication.clipboard().text()
+        ):
+            if not event.isAutoRepeat():
+                self.list_pasted.emit(pasted)
+            return
+        if event.key() == Qt.Key.Key_Down:
+            self.down_pressed.emit()
+            return
+        super().keyPressEvent(event)
+
+    def _recolour(self) -> None:
+        self._scan.setIcon(icon("scan", "text2", 18))
+
+
+class CheckInResultBanner(QFrame):
+    """Show the result of the last check-in operation, with an undo link."""
+
+    undo_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "soft")
+        self._icon = ThemedIcon("checkcircle", "ok", 18)
+        self.text = label("", "strong", wrap=True)
+        self.detail = label("", "small", wrap=True)
+        self.undo = button(_("Undo"), "link", on=self.undo_requested.emit, compact=True)
+        self.next = button("", "link", on=self._on_next_clicked, compact=True)
+        self._next: Callable[[], object] | None = None
+        self.setLayout(
+            row(
+                self._icon,
+                (column(self.text, self.detail, spacing=0), 1),
+                self.next,
+                self.undo,
+                spacing=12,
+                margins=(14, 5, 8, 5),
+            )
+        )
+        self.hide()
+
+    def show_message(
+        self,
+        tone: str,
+        text: str,
+        detail: str = "",
+        *,
+        can_undo: bool = False,
+        next_text: str = "",
+        on_next: Callable[[], object] | None = None,
+    ) -> None:
+        """Show a result; ``tone`` is ok, warn or bad. ``next_text`` labels a link that calls ``on_next``."""
+        self._icon.set_picture(
+            "checkcircle" if tone == "ok" else "alert", badge_and_gauge_painting.get_tone_text_token(tone)
+        )
+        self.text.setText(text)
+        set_prop(self.text, tone=tone)
+        self.detail.setText(detail)
+        self.detail.setVisible(bool(detail))
+        self.undo.setVisible(can_undo)
+        self.next.setText(next_text)
+        self.next.setVisible(bool(next_text))
+        self._next = on_next
+        self.setAccessibleName(f"{text}. {detail}" if detail else text)
+        self.show()
+
+    def _on_next_clicked(self) -> None:
+        if self._next is not None:
+            self._next()
+
+
+def create_checkin_menu(panel: QWidget) -> QMenu:
+    """Create an empty popup menu that is deleted when it closes."""
+    menu = PlainMenu(panel)
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    return menu
+
+
+def build_participant_menu(
+    panel: QWidget,
+    registration: RegistrationRow,
+    *,
+    toggle: Callable[[RegistrationRow], None] | None,
+    mark: Callable[[RegistrationRow, RegistrationState], None],
+    withdraw: Callable[[RegistrationRow], None],
+    extra_actions: Iterable[ParticipantMenuEntry],
+) -> QMenu:
+    """Build a participant's context menu; without ``toggle`` it has no check-in entry."""
+    menu = create_checkin_menu(panel)
+    is_here = registration.state is RegistrationState.PRESENT
+    if toggle is not None:
+        toggle_text = _("Withdraw the check-in") if is_here else _("Check in")
+        menu.addAction(toggle_text).triggered.connect(lambda _checked=False: toggle(registration))
+    marks = (
+        (RegistrationState.CONFIRMED, _("Confirm")),
+        (RegistrationState.EXCUSED, _("Mark as excused")),
+        (RegistrationState.ABSENT, _("Mark as absent")),
+        (RegistrationState.REGISTERED, _("Mark as expected")),
+    )
+    for state, text in marks:
+        if state is not registration.state and not (is_here and state is not RegistrationState.ABSENT):
+            menu.addAction(text).triggered.connect(lambda _checked=False, state=state: mark(registration, state))
+    menu.addSeparator()
+    for text, _picture, call in extra_actions:
+        menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+    if registration.state is not RegistrationState.CANCELLED:
+        menu.addSeparator()
+        menu.addAction(_("Withdraw the registration")).triggered.connect(lambda _checked=False: withdraw(registration))
+    return menu
+
+
+class CheckInSuggestions(QObject):
+    """Show a popup of matching people below the scan field.
+
+    ``arrived`` carries the registration to check in, ``person_chosen`` the person to add, and ``guest_named`` the name
+    and organisation of an unknown guest.
+    """
+
+    arrived = Signal(object)
+    person_chosen = Signal(object)
+    guest_named = Signal(str, str)
+
+    def __init__(self, panel: QWidget, field: QLineEdit) -> None:
+        super().__init__(panel)
+        self._panel, self._field = panel, field
+
+    def choose_among(self, matches: Sequence[RegistrationRow]) -> None:
+        """Let the user pick the registration to check in, preferring people not yet present.
+
+        If only one is not present, it is chosen without asking.
+        """
+        awaited = [registration for registration in matches if registration.state is not RegistrationState.PRESENT]
+        if len(awaited) == 1:
+            self.arrived.emit(awaited[0])
+            return
+        menu = create_checkin_menu(self._panel)
+        for registration in awaited or matches:
+            action = menu.addAction(_format_name(registration))
+            action.triggered.connect(lambda _checked=False, chosen=registration: self.arrived.emit(chosen))
+        self._popup(menu)
+
+    def show_suggestions(self, typed: str, choices: Sequence[ParticipantSuggestion]) -> None:
+        """Show the directory matches for a typed name, then an entry to add a guest.
+
+        Approximate matches come last, so that Enter never picks the wrong person.
+        """
+        menu = create_checkin_menu(self._panel)
+        exact = [choice for choice in choices if not choice.is_near]
+        self._add_people(menu, exact)
+        if exact:
+            menu.addSeparator()
+        name, _comma, organisation = (part.strip() for part in typed.partition(","))
+        guest = _("Add the guest “{name}”", name=name)
+        action = menu.addAction(icon("plus"), guest)
+        action.triggered.connect(lambda _checked=False: self.guest_named.emit(name, organisation))
+        if len(exact) < len(choices):
+            menu.addSeparator()
+            menu.addAction(_("Nearby names:")).setEnabled(False)
+            self._add_people(menu, [choice for choice in choices if choice.is_near])
+        self._popup(menu)
+
+    def _add_people(self, menu: QMenu, choices: Sequence[ParticipantSuggestion]) -> None:
+        for choice in choices:
+            action = menu.addAction(_format_name(choice))
+            action.triggered.connect(lambda _checked=False, chosen=choice: self.person_chosen.emit(chosen))
+
+    def _popup(self, menu: QMenu) -> None:
+        menu.installEventFilter(self)
+        menu.setMinimumWidth(self._field.width())
+        menu.popup(self._field.mapToGlobal(QPoint(0, self._field.height() + 2)))
+        actions = menu.actions()
+        if actions:
+            menu.setActiveAction(actions[0])
+
+    def eventFilter(self, menu: QObject, event: QEvent) -> bool:
+        """Close the popup on typing, so that Enter does not pick a suggestion.
+
+        A letter starts the next name; a space continues the current one.
+        """
+        if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress or not isinstance(menu, QMenu):
+            return False
+        if not event.text() or not event.text().isprintable():
+            return False
+        menu.close()
+        if event.text() == " ":
+            self._field.end(False)
+        QApplication.sendEvent(self._field, event)
+        return True
+
+
+def _format_name(person: RegistrationRow | ParticipantSuggestion) -> str:
+    return f"{person.name} · {person.organisation_name}" if person.organisation_name else person.name

@@ -1,0 +1,205 @@
+"""Show one event in the side panel: title, time, venue, counts and participants."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from PySide6.QtCore import QPoint, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QLabel, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.routes import WriteToParticipantsRoute
+from secretariat.features.events.rows import EventDetail, EventRow
+from secretariat.features.events.rules import EventKind, EventStatus, RegistrationState
+from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
+from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
+from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES
+from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.context import UiContext
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    ThemedIcon,
+    button,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+
+WIDTH = 392
+_COMPACT_HEIGHT = 510  # below this height, venue, prices and counts leave no space for three participants
+
+
+class EventPanel(SidePanel):
+    """Show one event; ``menu_requested`` carries the screen position for its action menu."""
+
+    edit_requested = Signal()
+    menu_requested = Signal(QPoint)
+    attendance_sheet_requested = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(WIDTH, parent=parent)
+        self._context = context
+        self.detail: EventDetail | None = None
+        self._kind = Pill()
+        self._state = Pill()
+        self.edit = icon_button("edit", _("Edit the event"), on=self.edit_requested.emit, key="F2")
+        self.more = icon_button("more", _("More actions"), on=self._open_more)
+        self.set_head(4, self._kind, self._state, None, self.edit, self.more)
+        self._title = label("", "title", wrap=True)
+        self._when = label("", wrap=True)
+        self._where = label("", wrap=True)
+        self._where_row = wrap_layout(row(ThemedIcon("pin", "text2", 16), 2, self._where, spacing=6))
+        self._price = label("", wrap=True)
+        self._price_row = wrap_layout(row(ThemedIcon("euro", "text2", 16), 2, self._price, spacing=6))
+        self._is_unfolded = False
+        self._summary = label("", "small", wrap=True)
+        self.details = button("", "link", compact=True, on=self._toggle_details, tip=_("Place, prices and figures"))
+        self._build_body()
+        self.check_in = EventCheckInPanel(context)
+        self.check_in.field.textEdited.connect(lambda _text: self._set_expanded(False))
+        self.body.add(divider_line(), (self.check_in, 1))
+        for target in (self, self.check_in.field):
+            VoteFileDropFilter(
+                target,
+                lambda paths: self.check_in.open_import(paths[0]),
+                lambda: self.check_in.can_import,
+                PARTICIPANT_FILE_SUFFIXES,
+            )
+        self.attendance = button(
+            _("Attendance sheet"),
+            icon="printer",
+            on=self.attendance_sheet_requested.emit,
+            compact=True,
+            tip=_("Print the sheet to sign"),
+        )
+        self.write = button(pgettext("mail", "Write"), icon="mail", on=self._write_to_participants, compact=True)
+        self.badges = button(_("Badges"), icon="card", on=lambda: open_badges(self, context, self.detail), compact=True)
+        self.half_days = button(_("Half-days"), icon="grid", on=lambda: open_half_days(self, self.detail), compact=True)
+        self.set_foot(self.attendance, self.badges, self.half_days, self.write, None)
+
+    def _build_body(self) -> None:
+        identity = Panel("surface", margins=(16, 0, 16, 8), spacing=2)
+        for fact_label in (self._when, self._where, self._price):
+            fact_label.setSizePolicy(
+                fact_label.sizePolicy().horizontalPolicy(), fact_label.sizePolicy().Policy.Preferred
+            )
+        when = row(ThemedIcon("clock", "text2", 16), 2, (self._when, 1), spacing=6)
+        facts = wrap_layout(column(self._where_row, self._price_row, spacing=2))
+        identity.add(row((self._title, 1), self.details), when, self._summary, facts)
+        figures = row(spacing=0)
+        self._figures: dict[str, tuple[QLabel, QLabel]] = {}
+        tones = {"registered": "", "present": "ok", "expected": "", "excused": "", "waiting": "warn"}
+        for name, tone in tones.items():
+            figure, caption = label("0", "fig", tone=tone), label("", "small")
+            self._figures[name] = (figure, caption)
+            figures.addLayout(column(figure, caption, spacing=0), 1)
+        self._bar = StackBar(thickness=8)
+        counts = Panel("surface", margins=(16, 8, 16, 12), spacing=8)
+        counts.add(figures, self._bar)
+        rule = divider_line()
+        self.body.add(identity, rule, counts)
+        self._folding = (facts, rule, counts)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Reapply the expanded or collapsed layout for the new size."""
+        super().resizeEvent(event)
+        self._set_expanded(self._is_unfolded)
+
+    def _toggle_details(self) -> None:
+        self._set_expanded(not self._is_unfolded)
+
+    def _set_expanded(self, is_unfolded: bool) -> None:
+        """Expand or collapse the details, which give way to the participants in a short window."""
+        self._is_unfolded, is_low = is_unfolded, self.height() < theme.current().px(_COMPACT_HEIGHT)
+        for part in self._folding:
+            part.setVisible(is_unfolded or not is_low)
+        self._summary.setVisible(is_low and not is_unfolded)
+        self.details.setText(pgettext("event", "Fold") if is_unfolded else pgettext("event", "Details"))
+        self.details.setVisible(is_low)
+        set_prop(self.check_in.field, large=not is_low)
+
+    def set_detail(self, detail: EventDetail) -> None:
+        """Show an event."""
+        if self.detail is not None and self.detail.row.id != detail.row.id:
+            self.scroller.verticalScrollBar().setValue(0)  # scroll back to the title
+        self.detail = detail
+        event = detail.row
+        self._kind.set_state(event_text.format_kind_label(event), event_text.GROUP_TONES[event.group])
+        self._kind.setToolTip(event.kind_name)
+        state = event_text.build_status_pill(event.status)
+        self._state.set_state(state.text, state.tone, state.sign)
+        self._title.setText(event.title)
+        self._when.setText(event_text.format_long_schedule(event.starts_at, event.ends_at))
+        where = event_text.format_venue(detail)
+        self._where.setText(where)
+        self._where_row.setVisible(bool(where))
+        price = event_text.format_prices(detail)
+        self._price.setText(price)
+        self._price_row.setVisible(bool(price))
+        self._show_counts(event)
+        people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
+        self.write.setEnabled(bool(people))
+        self.half_days.setVisible(event.kind is EventKind.TRAINING)
+        self.badges.setVisible(self.half_days.isHidden())  # the menu has both
+        self.check_in.set_detail(detail)
+
+    def is_event_outside_month(self, event_id: int | None, day: date) -> bool:
+        """Return whether the panel shows this event and it lies outside the month of ``day``."""
+        if self.detail is None or self.detail.row.id != event_id:
+            return False
+        return day < self.detail.row.starts_on.replace(day=1) or day.replace(day=1) > self.detail.row.ends_on
+
+    def _write_to_participants(self) -> None:
+        """Open the composer with the message now due to the participants."""
+        if self.detail is not None:
+            self._context.go_to(WriteToParticipantsRoute(self.detail.row.id))
+
+    def _show_counts(self, event: EventRow) -> None:
+        """Show the counts; the bar shows places taken until people arrive, then attendance."""
+        counts, is_over = event.counts, event.status is EventStatus.HELD
+        missing = counts.expected + (counts.absent if is_over else 0)
+        figures = (
+            ("registered", counts.registered, ngettext("registered", "registered", counts.registered)),
+            ("present", counts.present, ngettext("present", "present", counts.present)),
+            (
+                "expected",
+                missing,
+                ngettext("absent", "absent", missing) if is_over else ngettext("expected", "expected", missing),
+            ),
+            ("excused", counts.excused, ngettext("excused", "excused", counts.excused)),
+            ("waiting", counts.waiting, pgettext("people", "waiting")),
+        )
+        descriptions = []
+        for name, count, caption in figures:
+            figure, caption_label = self._figures[name]
+            figure.setText(str(count))
+            caption_label.setText(caption)
+            descriptions.append(f"{count} {caption}")
+        self._summary.setText(
+            " · ".join(f"{count} {caption}" for _name, count, caption in figures if count) or descriptions[0]
+        )
+        if counts.present or is_over or event.status is EventStatus.RUNNING:
+            total, parts = (
+                counts.registered,
+                [
+                    BarPart(value=counts.present, token="ok_fill", text=figures[1][2]),
+                    BarPart(value=counts.excused, token="neutral_fill", text=figures[3][2]),
+                ],
+            )
+        else:
+            total, parts = event.capacity or 0, [BarPart(value=counts.taken, token="accent", text=figures[2][2])]
+        self._bar.set_parts(parts, total=max(total, counts.taken, 1), sentence=", ".join(descriptions))
+        self._bar.setVisible(bool(total))
+
+    def _open_more(self) -> None:
+        self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 2)))

@@ -1,0 +1,256 @@
+"""Show the form that creates or edits an event: local hours, venue, capacity and prices."""
+
+from __future__ import annotations
+
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from typing import Any
+
+from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.money import get_currency
+from secretariat.core.routes import EventSettingsRoute
+from secretariat.core.text_normalization import name_key
+from secretariat.features.association.date_warnings import check_upcoming_date
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.events.commands import CreateEvent, EditEvent
+from secretariat.features.events.rows import EventDefaults, EventDetail, EventRow
+from secretariat.features.events.rows.kinds_and_venues import EventKindRow
+from secretariat.features.events.rules import EventKind, EventMode
+from secretariat.features.events.rules.kind_keys_and_labels import build_kind_key
+from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.calendar_entries import EventCalendarEntry, YearCalendar
+from secretariat.features.events.ui.venue_autofill import VenueAutofill
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+WIDTH = 640
+_DEFAULT_START, _DEFAULT_DURATION = time(9), timedelta(minutes=90)
+
+
+class EventForm(FormWidget):
+    """Hold the fields of an event; the end moves with the start and the postcode fills in the town."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=date.today())
+        self._start: datetime | None = None
+        self.saved_start_date: date | None = None
+        self._others: list[EventCalendarEntry] = []
+        description = QPlainTextEdit()
+        description.setMaximumHeight(80)
+        self.is_draft = QCheckBox(_("Draft: not announced, counted nowhere"))
+        self.add("title", _("Title"), QLineEdit(), required=True)
+        required_message = _("This field is required: fill it in.")
+        self.kind, self.group = ComboField(), ComboField()
+        self.add("kind", pgettext("event", "Kind"), self.kind, 4, missing=required_message)
+        self.add("body_id", _("Club or commission"), self.group, 4)
+        self.add("mode", _("Way of taking part"), EnumField(EventMode, event_text.MODES), 4)
+        first, last = (DateEdit(DateTense.COMING, today=self._today) for _field in range(2))
+        self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
+        self.add("starts", _("Start hour"), TimeEdit(), 2, missing=required_message)
+        self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
+        self.add("ends", _("End hour"), TimeEdit(), 2, check=self._check_end, missing=required_message)
+        self.add_section(_("Where"))
+        self.add("place", _("Place"), QLineEdit(), 6, check=self._check_venue_conflict)
+        self.add("address", _("Address"), QLineEdit(), 6)
+        self.add("postcode", _("Postcode"), QLineEdit(), 3)
+        self.add("city", _("Town"), QLineEdit(), 4)
+        self.add("link", _("Video link"), QLineEdit(), 5)
+        self.add_section(_("For whom"))
+        self.add("host", _("Led by"), QLineEdit(), 6)
+        capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
+        self.add("capacity", _("Places"), capacity_field, 6, help=_("Empty: no limit"))
+        self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price)
+        self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price)
+        self.add("description", _("Description"), description)
+        self.add_widget(self.is_draft)
+        self.rooms = VenueAutofill(self)
+
+    def set_choices(self, agenda: YearCalendar, event: EventRow | None) -> None:
+        """Fill the kind and club choices, and keep the other events for the venue conflict check.
+
+        An event's own kind stays available even if it is hidden.
+        """
+        event_kind_key = None if event is None else build_kind_key(event.kind, event.kind_id)
+        keys_in_use = (event_kind_key, self.kind.value() if self.isVisible() else None)
+        offered = [kind for kind in agenda.kinds if kind.is_offered or kind.id in keys_in_use] or agenda.kinds
+        self.kind.set_options([(kind.id, kind.name) for kind in offered])
+        groups = {group.id: group.name for group in agenda.groups}
+        if event is not None and event.body_id is not None:
+            groups[event.body_id] = event.body
+        self.group.set_options([(None, pgettext("body", "None")), *groups.items()])
+        self._others = [entry for entry in agenda.entries if event is None or entry.id != f"event:{event.id}"]
+
+    def set_defaults(self, defaults: EventDefaults) -> None:
+        """Apply the association's current date and currency to the form."""
+        self.defaults = defaults
+        for key in ("member_price", "guest_price"):
+            control = self.fields[key].control
+            assert isinstance(control, MoneyEdit)
+            control.set_currency(get_currency(defaults.currency))
+
+    def remember_start(self) -> None:
+        """Remember the current start, so that changing it shifts the end by as much."""
+        self._start = self._get_datetime("starts")
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """On leaving a date or time field, make the end follow the start and recheck the venue."""
+        if event.type() == QEvent.Type.FocusOut:
+            key = self._keys.get(watched)
+            if key in ("starts_on", "starts"):
+                self._move_end()
+            if key and key.removesuffix("_on") in ("starts", "ends"):
+                self.validate("place")
+        return super().eventFilter(watched, event)
+
+    def _move_end(self) -> None:
+        start, end, before = self._get_datetime("starts"), self._get_datetime("ends"), self._start
+        if start is not None and end is not None and before is not None and start != before:
+            moved = end + (start - before)
+            self._set_field_value("ends_on", moved.date())
+            self._set_field_value("ends", moved.time())
+            self.validate("ends_on")
+            self.validate("ends")
+        self._start = start or before
+
+    def _set_field_value(self, key: str, value: Any) -> None:
+        control = self.fields[key].control
+        assert isinstance(control, (DateEdit, TimeEdit))
+        control.set_value(value)
+
+    def _get_datetime(self, name: str) -> datetime | None:
+        on, local_time = self.value(f"{name}_on"), self.value(name)
+        return None if on is None or local_time is None else datetime.combine(on, local_time)
+
+    def _today(self) -> date:
+        return self.defaults.today
+
+    def _check_first_day(self, day: date) -> tuple[str, str] | None:
+        return (
+            None
+            if day == self.saved_start_date
+            else check_upcoming_date(day, self.defaults.today, self.defaults.territory)
+        )
+
+    def _check_venue_conflict(self, place: str) -> tuple[str, str] | None:
+        start, end = self._get_datetime("starts"), self._get_datetime("ends")
+        if start is None or end is None:
+            return None
+        for other in self._others:
+            first, last = (moment.replace(tzinfo=None) for moment in (other.starts_at, other.ends_at))
+            if first < end and start < last and not other.is_cancelled and name_key(other.place) == name_key(place):
+                hours = locale_formatting.format_time_range(first.time(), last.time())
+                return "warning", _("Taken by “{title}”, {hours}", title=other.title, hours=hours)
+        return None
+
+    def _check_last_day(self, _value: object) -> tuple[str, str] | None:
+        first, last = self.value("starts_on"), self.value("ends_on")
+        return _build_end_before_start_error() if first is not None and last is not None and last < first else None
+
+    def _check_end(self, _value: object) -> tuple[str, str] | None:
+        start, end = self._get_datetime("starts"), self._get_datetime("ends")
+        is_wrong = start is not None and end is not None and start.date() == end.date() and end <= start
+        return _build_end_before_start_error() if is_wrong else None
+
+
+class EventEditor(RecordEditor):
+    """Emit a ``CreateEvent`` or ``EditEvent`` command through ``recorded`` for the page to run."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        self._detail: EventDetail | None = None
+        self._kinds: dict[str, EventKindRow] = {}
+        self._form = EventForm()
+        kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
+        # keyboard users reach the same page through the settings
+        kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self._form.fields["kind"].add_link(kinds)
+        for key in ("body_id", "mode"):  # align the fields of this row
+            self._form.fields[key].title.setMinimumHeight(kinds.sizeHint().height())
+        super().__init__(
+            self._form,
+            self._build_command,
+            title=_("New event"),
+            verb=_("Create the event"),
+            drafts=context.drafts,
+            draft_name="event:new",
+            parent=parent,
+        )
+
+    def set_choices(self, agenda: YearCalendar) -> None:
+        """Refresh the kinds, clubs and other events, even while the form is being edited."""
+        self._kinds = {kind.id: kind for kind in agenda.kinds}
+        self._form.set_choices(agenda, self._detail.row if self._detail else None)
+
+    def open_new(self, agenda: YearCalendar, day: date, body_id: int | None = None) -> None:
+        """Open the form of a new event on a date, optionally for a club; a saved draft is restored."""
+        self._detail = None
+        group = next((candidate for candidate in agenda.groups if candidate.id == body_id), None)
+        default_kind = EventKind.OTHER
+        if group is not None:
+            default_kind = EventKind.CLUB if group.kind is CommitteeKind.CLUB else EventKind.COMMISSION
+        offered = [kind.id for kind in agenda.kinds if kind.is_offered]
+        start = datetime.combine(day, _DEFAULT_START)
+        end = start + _DEFAULT_DURATION
+        values = dict.fromkeys(self._form.fields) | {
+            "starts_on": start.date(),
+            "starts": start.time(),
+            "ends_on": end.date(),
+            "ends": end.time(),
+            "kind": default_kind.value if default_kind in offered or not offered else offered[0],
+            "mode": EventMode.ON_SITE,
+            "body_id": group and group.id,
+            "title": group and group.name,
+        }
+        self._open(agenda, values, _("New event"), "event:new" if group is None else f"event:new:{group.id}")
+
+    def open_existing(self, detail: EventDetail, agenda: YearCalendar) -> None:
+        """Open the form of an existing event; a saved draft is restored."""
+        self._detail = detail
+        event = detail.row
+        hours = {"starts": event.starts_at.time(), "ends": event.ends_at.time()}
+        values = {
+            key: getattr(detail if hasattr(detail, key) else event, key) for key in self._form.fields.keys() - hours
+        }
+        # A zero price is shown as an empty field.
+        values |= {"member_price": detail.member_price or None, "guest_price": detail.guest_price or None}
+        values["kind"] = build_kind_key(event.kind, event.kind_id)
+        self._open(agenda, values | hours, _("Edit the event"), f"event:{event.id}")
+
+    def _open(self, agenda: YearCalendar, values: dict[str, Any], title: str, draft_name: str) -> None:
+        is_new = self._detail is None
+        self._form.saved_start_date = None if self._detail is None else self._detail.row.starts_on
+        self._form.set_defaults(agenda.defaults)
+        self.set_choices(agenda)
+        self._form.is_draft.setVisible(is_new)
+        self._form.is_draft.setChecked(False)
+        self.record.setText(_("Create the event") if is_new else _("Record"))
+        self.begin(values, title=title, draft_name=draft_name)
+        self._form.remember_start()
+        self._form.rooms.set_venues(agenda.rooms)
+        self._form.focus("title")
+
+    def _build_command(self, values: dict[str, Any]) -> CreateEvent | EditEvent:
+        arguments = {key: value for key, value in values.items() if value is not None}
+        if kind := self._kinds.get(arguments.pop("kind", "")):
+            arguments |= {"kind": kind.kind, "kind_id": kind.kind_id}
+        if self._detail is None:
+            return CreateEvent(**arguments, is_draft=self._form.is_draft.isChecked())
+        return EditEvent(**arguments, event_id=self._detail.row.id, version=self._detail.row.version)
+
+
+def _build_end_before_start_error() -> tuple[str, str]:
+    return "error", _("The end comes before the start: check the dates and the hours.")
+
+
+def _check_price(amount: Decimal) -> tuple[str, str] | None:
+    return ("error", _("A price cannot be negative.")) if amount < 0 else None

@@ -1,0 +1,186 @@
+"""Define the columns of the event table and of the participant table."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rows.participant_sorting import last_name_sort_key
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.calendar_entries import EventCalendarEntry
+from secretariat.ui.widgets.table_column import TableColumn
+
+_STATE_ICONS = {
+    RegistrationState.PRESENT: ("checkcircle", "ok"),
+    RegistrationState.EXCUSED: ("minus", "text2"),
+    RegistrationState.ABSENT: ("minus", "text2"),
+    RegistrationState.CANCELLED: ("euro", "warn"),
+    RegistrationState.WAITING: ("pause", "warn"),
+}
+
+
+def _parse_registered_count(row: EventCalendarEntry) -> int | None:
+    count = row.registered.partition(" / ")[0]
+    return int(count) if count.isdigit() else None
+
+
+def _parse_capacity(row: EventCalendarEntry) -> int | None:
+    capacity = row.registered.partition(" / ")[2]
+    return int(capacity) if capacity else None
+
+
+# Export columns: some cells of the screen are split in two for a spreadsheet.
+_DATE = (
+    TableColumn(key="date", title=lambda: _("Date"), text=lambda row: "", value=lambda row: row.starts_at.date()),
+    TableColumn(key="hour", title=lambda: _("Hour")),
+)
+_KIND = (TableColumn(key="group", title=lambda: pgettext("event", "Kind"), text=lambda row: row.kind),)
+_REGISTERED = (
+    TableColumn(
+        key="registered",
+        title=lambda: pgettext("events", "Registered"),
+        text=lambda row: "",
+        value=_parse_registered_count,
+    ),
+    TableColumn(key="places", title=lambda: _("Places"), text=lambda row: "", value=_parse_capacity),
+)
+
+
+def build_event_columns() -> tuple[TableColumn, ...]:
+    """Build the columns of the event table: date, title, venue, kind, counts and state."""
+    return (
+        TableColumn(
+            key="date",
+            title=lambda: _("Date"),
+            text=lambda row: event_text.format_short_schedule(row.starts_at, row.ends_at),
+            sort=lambda row: row.starts_at,
+            written=_DATE,
+            width=150,
+        ),
+        TableColumn(
+            key="title",
+            title=lambda: _("Event"),
+            second=lambda row: row.second,
+            kind="two_lines",
+            width=260,
+            min_width=140,
+            stretch=3,
+            tip=lambda row: row.sentence,
+        ),
+        TableColumn(
+            key="place",
+            title=lambda: _("Place"),
+            kind="muted",
+            width=144,
+            min_width=80,
+            stretch=1,
+        ),
+        TableColumn(
+            key="group",
+            title=lambda: pgettext("event", "Kind"),
+            text=lambda row: event_text.format_group_label(row.group),
+            written=_KIND,
+            kind="pill",
+            tone=lambda row: row.tone,
+            width=112,
+        ),
+        TableColumn(
+            key="registered",
+            title=lambda: pgettext("events", "Registered"),
+            value=_parse_registered_count,
+            written=_REGISTERED,
+            kind="number",
+            width=80,
+        ),
+        TableColumn(
+            key="present",
+            title=lambda: pgettext("events", "Present"),
+            value=lambda row: int(row.present) if row.present else None,
+            kind="number",
+            width=80,
+        ),
+        TableColumn(
+            key="state",
+            title=lambda: pgettext("event", "State"),
+            text=lambda row: row.state.text,
+            kind="pill",
+            tone=lambda row: row.state.tone,
+            sign=lambda row: row.state.sign,
+            width=124,
+        ),
+    )
+
+
+def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+    """Build the columns of the participant table: icon, name, and arrival time or state.
+
+    Args:
+        is_over: Callable that returns whether the event has ended.
+        second_line: Callable that returns the text below the name of a row.
+    """
+    return (
+        TableColumn(
+            key="sign",
+            title=lambda: "",
+            text=lambda row: "",
+            kind="icon_text",
+            sign=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[0],
+            tone=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[1],
+            width=40,
+            is_sortable=False,
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Name"),
+            second=second_line,
+            tip=lambda row: "\n".join(
+                (row.name, second_line(row), *map(event_text.format_answer, row.options), row.note)
+            ).strip(),
+            kind="two_lines",
+            width=200,
+            min_width=100,
+            stretch=1,
+        ),
+        TableColumn(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: event_text.format_registration_state(row, is_over()),
+            kind="muted",
+            align="right",
+            width=84,
+        ),
+    )
+
+
+_NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)
+_ORDER = {
+    RegistrationState.PRESENT: 0,
+    RegistrationState.REGISTERED: 1,
+    RegistrationState.CONFIRMED: 1,
+    RegistrationState.WAITING: 2,
+    RegistrationState.EXCUSED: 3,
+    RegistrationState.ABSENT: 4,
+    RegistrationState.CANCELLED: 5,
+}
+
+
+def sort_participants(rows: tuple[RegistrationRow, ...], *, is_over: bool = False) -> list[RegistrationRow]:
+    """Sort registrations: present (latest first), expected, waiting, excused, absent.
+
+    Cancelled ones are omitted unless a refund is due. If ``is_over``, the order is that of the attendance sheet, so
+    that ticking a person does not move the row.
+    """
+
+    def sort_key(row: RegistrationRow) -> tuple[int, float, str]:
+        order = _ORDER[row.state]
+        if is_over:
+            return order * (row.state in _NON_SIGNING_STATES), 0.0, "\0".join(last_name_sort_key(row))
+        if row.arrived_at is not None:
+            return order, -row.arrived_at.timestamp(), row.search_key
+        if row.state is RegistrationState.WAITING:
+            return order, row.registered_at.timestamp(), row.search_key
+        return order, 0.0, row.search_key
+
+    return sorted((row for row in rows if row.state is not RegistrationState.CANCELLED or row.left), key=sort_key)

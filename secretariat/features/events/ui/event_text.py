@@ -1,0 +1,262 @@
+"""Format the kinds, states, times, venues and prices of events in the user's language."""
+
+from __future__ import annotations
+
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.text_normalization import matches_search_key, search_key
+from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow
+from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+
+ASSEMBLY = "assembly"
+# An event that lasts this many hours is shown as all-day, without a start time.
+WHOLE_DAY_HOURS = 7
+_MAX_PILL_LENGTH = 18
+
+MODES = {
+    EventMode.ON_SITE: N_("On site"),
+    EventMode.REMOTE: N_("Remote"),
+    EventMode.HYBRID: N_("On site and remote"),
+}
+GROUP_TONES: dict[str, str] = {
+    EventGroup.GATHERING: "info",
+    EventGroup.CLUB: "ok",
+    EventGroup.TRAINING: "warn",
+    EventGroup.BODY: "plum",
+    ASSEMBLY: "accent",
+}
+
+
+def format_kind_label(row: EventRow) -> str:
+    """Return an event's pill text: its custom kind if short enough, otherwise its family."""
+    return (
+        row.kind_name
+        if row.kind_id is not None and len(row.kind_name) <= _MAX_PILL_LENGTH
+        else format_group_label(row.group)
+    )
+
+
+def format_group_label(group: str) -> str:
+    """Return the singular label of an event family, such as « Rencontre »."""
+    groups: dict[str, str] = {
+        EventGroup.GATHERING: pgettext("event", "Gathering"),
+        EventGroup.CLUB: pgettext("event", "Club"),
+        EventGroup.TRAINING: pgettext("event", "Training"),
+        EventGroup.BODY: pgettext("event", "Body"),
+        ASSEMBLY: pgettext("event", "Assembly"),
+    }
+    return groups[group]
+
+
+def list_group_filters() -> tuple[tuple[str, str], ...]:
+    """Return (key, plural label) for each event family that can be filtered on."""
+    return (
+        (EventGroup.GATHERING, pgettext("events", "Gatherings")),
+        (EventGroup.TRAINING, pgettext("events", "Trainings")),
+        (EventGroup.CLUB, pgettext("events", "Clubs")),
+        (EventGroup.BODY, pgettext("events", "Bodies")),
+    )
+
+
+def list_legend_items() -> tuple[tuple[str, str], ...]:
+    """Return (family key, label) for each entry of the month's colour legend."""
+    return (
+        (EventGroup.GATHERING, pgettext("events", "Gatherings")),
+        (EventGroup.CLUB, pgettext("events", "Clubs and visits")),
+        (EventGroup.TRAINING, pgettext("events", "Trainings")),
+        (EventGroup.BODY, pgettext("events", "Bodies")),
+        (ASSEMBLY, pgettext("event", "Assembly")),
+    )
+
+
+def build_status_pill(status: EventStatus) -> PillSpec:
+    """Return the text, colour and sign that display an event status."""
+    states = {
+        EventStatus.DRAFT: (pgettext("event", "To prepare"), "neutral", "none"),
+        EventStatus.OPEN: (pgettext("event", "Open"), "ok", "done"),
+        EventStatus.FULL: (pgettext("event", "Full"), "warn", "part"),
+        EventStatus.CLOSED: (pgettext("event", "Closed"), "neutral", "none"),
+        EventStatus.RUNNING: (pgettext("event", "Running"), "warn", "part"),
+        EventStatus.HELD: (pgettext("event", "Held"), "ok", "done"),
+        EventStatus.POSTPONED: (pgettext("event", "Postponed"), "warn", "act"),
+        EventStatus.CANCELLED: (pgettext("event", "Cancelled"), "bad", "none"),
+    }
+    text, tone, sign = states[status]
+    return PillSpec(text=text, tone=tone, sign=sign)
+
+
+def build_meeting_pill(state: MeetingState, *, is_past: bool) -> PillSpec:
+    """Return the status pill of a meeting shown in the event calendar."""
+    if state is MeetingState.DRAFT:
+        return PillSpec(text=_("To convene"), tone="bad" if not is_past else "neutral", sign="act")
+    if state is MeetingState.CONVENED and not is_past:
+        return PillSpec(text=_("Convened"), tone="ok", sign="done")
+    if state is MeetingState.QUORUM_FAILED:
+        return PillSpec(text=_("No quorum"), tone="warn", sign="act")
+    if state is MeetingState.OPEN:
+        return build_status_pill(EventStatus.RUNNING)
+    if state is MeetingState.CANCELLED:
+        return build_status_pill(EventStatus.CANCELLED)
+    return build_status_pill(EventStatus.HELD)
+
+
+def is_whole_day(starts_at: datetime, ends_at: datetime) -> bool:
+    """Return whether an event lasts at least ``WHOLE_DAY_HOURS``."""
+    return (ends_at - starts_at).total_seconds() >= WHOLE_DAY_HOURS * 3600
+
+
+def compute_last_date(starts_at: datetime, ends_at: datetime) -> date:
+    """Return an event's last date; ending at midnight does not count as the next day."""
+    return max(starts_at.date(), (ends_at - timedelta(seconds=1)).date())
+
+
+def format_short_day(day: date) -> str:
+    """Format a date as an abbreviated weekday and day number, such as « mar. 1er »."""
+    return f"{locale_formatting.format_weekday(day)[:3]}. {locale_formatting.format_date(day).split(' ')[0]}"
+
+
+def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
+    """Format an event's dates briefly, such as « mar. 1er · 8 h 30 » or « mar. 9 – jeu. 11 »."""
+    last_on = compute_last_date(starts_at, ends_at)
+    if last_on != starts_at.date():
+        return f"{format_short_day(starts_at.date())} – {format_short_day(last_on)}"
+    hour = _("day") if is_whole_day(starts_at, ends_at) else locale_formatting.format_time(starts_at.time())
+    return f"{format_short_day(starts_at.date())} · {hour}"
+
+
+def format_long_schedule(starts_at: datetime, ends_at: datetime) -> str:
+    """Format an event's dates and hours in full, such as « mardi 1er juin 2027, 8 h 30 – 10 h »."""
+    first, last = locale_formatting.format_time(starts_at.time()), locale_formatting.format_time(ends_at.time())
+    start = f"{locale_formatting.format_long_date(starts_at.date())}, {first}"
+    if starts_at.date() == ends_at.date():
+        return f"{start} – {last}"
+    return f"{start} – {locale_formatting.format_long_date(ends_at.date())}, {last}"
+
+
+def format_venue(detail: EventDetail) -> str:
+    """Format an event's venue, address and capacity, such as « Salle Lavande, Clairvent · 60 places »."""
+    row = detail.row
+    town = " ".join(part for part in (detail.postcode if detail.address else "", row.city) if part)
+    parts = [", ".join(part for part in (row.place, detail.address, town) if part)]
+    if row.mode is EventMode.REMOTE and not parts[0]:
+        parts[0] = _("Video conference")
+    if row.capacity is not None:
+        parts.append(ngettext("{count} place", "{count} places", row.capacity))
+    return " · ".join(part for part in parts if part)
+
+
+def format_prices(detail: EventDetail) -> str:
+    """Format an event's prices and the total to be paid; empty for a free event.
+
+    Once payments are recorded, a second line gives the amounts received, due and to refund.
+    """
+    if not (
+        detail.member_price
+        or detail.guest_price
+        or any(row.paid for row in detail.registrations)
+        or detail.charged_registrations
+    ):
+        return ""
+    member, guest = (
+        locale_formatting.format_money(price, detail.currency) for price in (detail.member_price, detail.guest_price)
+    )
+    parts = [_("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member]
+    parts = parts if detail.member_price or detail.guest_price else []
+    if any(row.payments for row in detail.registrations):
+        return "\n".join((*parts, _format_payment_totals(detail))).strip()
+    if detail.charged_registrations:
+        total = locale_formatting.format_money(
+            sum((row.price for row in detail.charged_registrations), Decimal(0)), detail.currency
+        )
+        count = len(detail.charged_registrations)
+        parts.append(ngettext("{count} to pay, {total}", "{count} to pay, {total} in all", count, total=total))
+    return " · ".join(parts)
+
+
+def _format_payment_totals(detail: EventDetail) -> str:
+    sums = (
+        (_("{amount} received"), sum(row.paid for row in detail.registrations)),
+        (_("{amount} to pay"), sum(row.left for row in detail.registrations if row.left > 0)),
+        (_("{amount} to give back"), -sum(row.left for row in detail.registrations if row.left < 0)),
+    )
+    parts = (
+        template.format(amount=locale_formatting.format_money(Decimal(total), detail.currency))
+        for template, total in sums
+        if total
+    )
+    return " · ".join(parts)
+
+
+def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> str:
+    """Format a participant's organisation and payment, such as « Quai Libre · payé 45,00 € ».
+
+    An amount due comes first so that it is never cut off.
+    """
+    where = format_affiliation(row.organisation_name, is_member=bool(row.member_number))
+    if row.left and detail.tracks_payments:
+        template = _("{amount} to pay") if row.left > 0 else _("{amount} to give back")
+        return f"{template.format(amount=locale_formatting.format_money(abs(row.left), detail.currency))} · {where}"
+    if row.paid:
+        return f"{where} · " + _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency))
+    return f"{where} · {locale_formatting.format_money(row.price, detail.currency)}" if row.price else where
+
+
+def format_answer(option: tuple[str, str]) -> str:
+    """Format a (question, answer) pair, such as « Repas : végétarien »."""
+    return _("{question}: {answers}", question=option[0], answers=option[1])
+
+
+def format_event_subtitle(row: EventRow) -> str:
+    """Return the text below an event's title: its host, places left, club or kind."""
+    if row.host:
+        return _("Led by {name}", name=row.host)
+    free = row.free_count
+    if free is not None and 0 < free <= max(1, (row.capacity or 0) // 4) and row.status is EventStatus.OPEN:
+        return ngettext("{count} place left", "{count} places left", free)
+    if row.body and not matches_search_key(row.body, search_key(row.title)):
+        return row.body
+    return "" if row.kind is EventKind.OTHER and row.kind_id is None else row.kind_name
+
+
+def format_registered_count(row: EventRow) -> str:
+    """Format an event's registration count, excused people included.
+
+    Gives « 9 / 12 » with a capacity; without one, « 22 », or an empty string for zero.
+    """
+    if row.capacity is not None:
+        return f"{row.counts.registered} / {row.capacity}"
+    return str(row.counts.registered or "")
+
+
+def format_registration_state(row: RegistrationRow, is_over: bool) -> str:
+    """Return a participant's arrival time, or a gendered state such as « attendue » or « excusé »."""
+    if row.state is RegistrationState.PRESENT:
+        return locale_formatting.format_time(row.arrived_at.time()) if row.arrived_at else _("here")
+    state = row.state
+    if state is RegistrationState.CANCELLED:
+        return pgettext("she", "withdrawn") if row.is_feminine else pgettext("he", "withdrawn")
+    if state in (RegistrationState.REGISTERED, RegistrationState.CONFIRMED):
+        state = RegistrationState.ABSENT if is_over else RegistrationState.REGISTERED
+    if row.is_feminine:
+        return {
+            RegistrationState.REGISTERED: pgettext("she", "expected"),
+            RegistrationState.WAITING: pgettext("she", "waiting"),
+            RegistrationState.EXCUSED: pgettext("she", "excused"),
+            RegistrationState.ABSENT: pgettext("she", "absent"),
+        }.get(state, "")
+    return {
+        RegistrationState.REGISTERED: pgettext("he", "expected"),
+        RegistrationState.WAITING: pgettext("he", "waiting"),
+        RegistrationState.EXCUSED: pgettext("he", "excused"),
+        RegistrationState.ABSENT: pgettext("he", "absent"),
+    }.get(state, "")
+
+
+def format_affiliation(organisation_name: str, *, is_member: bool) -> str:
+    """Return a participant's organisation, or « Adhérent » or « Invité » if there is none."""
+    return organisation_name or (_("Member") if is_member else _("Guest"))

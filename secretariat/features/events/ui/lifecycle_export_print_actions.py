@@ -1,0 +1,153 @@
+"""Provide the event actions other than editing: open, close, cancel, delete, export and print."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from functools import partial
+
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.application import Application
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.routes import CommitteeRoute
+from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.events.commands import PostponeEvent
+from secretariat.features.events.rows import EventDetail
+from secretariat.features.events.rules import EventState, EventStatus
+from secretariat.features.events.ui import open_badge_and_checkin_dialogs as attendance_dialog_launchers
+from secretariat.features.events.ui.calendar_entries import EventCalendarEntry
+from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.icons import icon
+from secretariat.ui.list_export import ExportableList, ExtraExportFormat, export_list_to_file
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+
+
+class EventActions(QObject):
+    """Run event actions; the notice bar shows the result. ``repeat_requested`` carries entry ids."""
+
+    repeat_requested = Signal(object)
+
+    def __init__(self, context: UiContext, page: QWidget) -> None:
+        super().__init__(page)
+        self._context = context
+        self._page = page
+        self.participant_actions = ParticipantActions(context, page)
+
+    @property
+    def _app(self) -> Application:
+        return self._context.opened
+
+    def build_menu(self, detail: EventDetail, edit: Callable[[], None]) -> QMenu:
+        """Build the menu of the actions available in an event's current state."""
+        app, event = self._app, detail.row
+        menu = PlainMenu(self._page)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+
+        keywords = {  # extra search terms for these actions
+            _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
+            _("Export the people…"): _("registered Excel meals"),
+            _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
+        }
+
+        def add_action(text: str, icon_name: str, call: Callable[[], object]) -> None:
+            action = menu.addAction(icon(icon_name), text)
+            action.setData(keywords.get(text))
+            action.triggered.connect(lambda _checked=False: call())
+
+        add_action(_("Edit"), "edit", edit)
+        add_action(_("Do again…"), "copy", lambda: self.repeat_requested.emit([f"event:{event.id}"]))
+        if event.body_id is not None:
+            page = CommitteeRoute(body_id=event.body_id)
+            add_action(_("Page of “{name}”", name=event.body), "people", lambda: self._context.go_to(page))
+        if event.state is EventState.DRAFT:
+            add_action(_("Open registrations"), "check", lambda: self._run_on_event(app.events.open_event, detail))
+        elif event.state in (EventState.CANCELLED, EventState.POSTPONED):
+            add_action(_("Restore the event"), "refresh", lambda: self._run_on_event(app.events.open_event, detail))
+        elif event.state is EventState.CLOSED:
+            add_action(_("Reopen registrations"), "check", lambda: self._run_on_event(app.events.open_event, detail))
+        elif event.status is not EventStatus.HELD:
+            add_action(
+                _("Close registrations"), "lock", lambda: self._run_on_event(app.events.close_registrations, detail)
+            )
+        if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
+            add_action(_("Postpone without a date"), "pause", lambda: self._postpone(detail))
+        menu.addSeparator()
+        for entry in (
+            *self.participant_actions.iter_event_actions(detail),
+            *attendance_dialog_launchers.iter_attendance_actions(self._page, self._context, detail),
+        ):
+            add_action(*entry)
+        menu.addSeparator()
+        if event.state is not EventState.CANCELLED:
+            add_action(_("Cancel the event"), "x", lambda: self.cancel([event.id]))
+        if not detail.registrations:
+            add_action(_("Delete the event"), "trash", lambda: self._run_on_event(app.events.delete_event, detail))
+        return menu
+
+    def add_bulk_actions(
+        self, menu: QMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[CommitteeRow]
+    ) -> None:
+        """Add the actions for several selected entries to a menu; meetings can only be repeated."""
+        events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]
+
+        def add_action(target_menu: QMenu, text: str, call: Callable[[], None]) -> None:
+            target_menu.addAction(text, lambda: act(self._context, lambda _progress: call()))
+
+        menu.addAction(
+            icon("copy"), _("Do again…"), lambda: self.repeat_requested.emit([entry.id for entry in entries])
+        )
+        if not ids:
+            return
+        add_action(menu, _("Open registrations"), partial(events.open_events, ids))
+        if groups:
+            choice = PlainMenu(_("Club or commission"), menu)
+            menu.addMenu(choice)
+            for body_id, name in (*((group.id, group.name) for group in groups), (None, pgettext("body", "None"))):
+                add_action(choice, name, partial(events.assign_events_to_committee, ids, body_id))
+        menu.addSeparator()
+        for text, call in (
+            (ngettext("Cancel {count} event", "Cancel {count} events", len(ids)), events.cancel_events),
+            (ngettext("Delete {count} event", "Delete {count} events", len(ids)), events.delete_events),
+        ):
+            add_action(menu, text, partial(call, ids))
+
+    def cancel(self, event_ids: Sequence[int]) -> None:
+        """Cancel events; they keep their registrations."""
+        events, (first, *others) = self._app.events, event_ids
+        act(self._context, lambda _progress: events.cancel_events(event_ids) if others else events.cancel_event(first))
+
+    def _run_on_event(self, call: Callable[[int, int | None], None], detail: EventDetail) -> None:
+        act(self._context, lambda _progress: call(detail.row.id, detail.row.version))
+
+    def _postpone(self, detail: EventDetail) -> None:
+        app = self._app
+        command = PostponeEvent(event_id=detail.row.id, version=detail.row.version)
+        act(self._context, lambda _progress: app.events.postpone(command))
+
+    def export(self, shown: ExportableList, day: date) -> None:
+        """Export the displayed list as a table, or the year as a calendar, by the chosen file extension."""
+        first, last, events = date(day.year, 1, 1), date(day.year, 12, 31), self._app.events
+        year = ExtraExportFormat(
+            name=_("Calendar of the year"),
+            pattern="*.ics",
+            write=lambda target: events.export_calendar(target, first, last),
+        )
+        export_list_to_file(self._context, self._page, shown, year)
+
+    def print_attendance(self, detail: EventDetail) -> None:
+        """Open the print preview of an event's attendance sheet."""
+        name = _("Attendance sheet {title} {date}", title=detail.row.title, date=detail.row.starts_on.isoformat())
+        app, event_id = self._app, detail.row.id
+        preview_print(
+            self._context,
+            self,
+            lambda target, progress: app.events.write_attendance_sheet(event_id, target, progress),
+            title=_("Print the sheet to sign"),
+            file_name=f"{name}.pdf",
+            progress_title=_("Writing the attendance sheet"),
+        )

@@ -1,0 +1,341 @@
+"""Show the « Événements » tab: the month or the list, with one event beside it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import _
+from secretariat.core.routes import EventRoute, MeetingRoute, NewEventRoute, NextSeasonRoute, Route
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.calendar_entries import (
+    EventCalendarEntry,
+    YearCalendar,
+    filter_entries_by_group,
+    find_next_event,
+    get_filter_group,
+    load_year_calendar,
+)
+from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
+from secretariat.features.events.ui.lifecycle_export_print_actions import EventActions
+from secretariat.features.events.ui.side_panel_switching import EventsPageBase
+from secretariat.features.events.ui.view_and_filter_toolbar import ALL_GROUPS, EventsBar
+from secretariat.ui.barcode_scanner import ScanHandler
+from secretariat.ui.context import UiContext
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+if TYPE_CHECKING:
+    from secretariat.features.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
+
+
+class EventsPage(EventsPageBase, ScanHandler):
+    """Show the events page; all reads and writes go through the application."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(context, parent)
+        self.bar = EventsBar()
+        self.list, self.model = self.views.list, self.views.model
+        self.record_actions = EventActions(context, self)
+        self.live = LiveQuery(self, context)
+        self.setLayout(column(self.bar, (self._split, 1), spacing=0))
+        self.bar.set_month(self.month.day)
+        self._connect()
+        self._restore_state()
+        self._load(self.month.day.year)
+
+    def _connect(self) -> None:
+        self.bar.view_chosen.connect(self._show_view)
+        self.bar.month_moved.connect(self._move_month)
+        self.bar.today_requested.connect(self._go_to_today)
+        self.bar.group_chosen.connect(lambda _key: self._show_entries())
+        self.bar.create_requested.connect(self.new_record)
+        self.bar.repeat_requested.connect(self.repeat_record)
+        self.record_actions.repeat_requested.connect(self._repeat)
+        self.bar.searched.connect(self._search)
+        self.bar.search.list_focus_requested.connect(self.list.setFocus)
+        self.month.day_changed.connect(self._on_day_changed)
+        self.month.entry_chosen.connect(self._open_entry)
+        self.month.entry_opened.connect(self._enter_entry)
+        self.month.create_requested.connect(self._create_on)
+        self.month.menu_requested.connect(self._open_menu)
+        self.views.create_requested.connect(self.new_record)
+        self.views.repeat_requested.connect(lambda: self._repeat(()))
+        self.views.all_requested.connect(self._show_all)
+        self.views.search_left.connect(self.on_escape)
+        self.views.near_chosen.connect(self.bar.search.setText)
+        self.list.current_changed.connect(self._on_row_chosen)
+        self.list.activated_row.connect(lambda entry: self._enter_entry(entry.id))
+        self.list.edit_requested.connect(lambda _entry: self.edit_record())
+        self.list.remove_requested.connect(self._remove)
+        self.list.menu_requested.connect(self._open_list_menu)
+        self.panel.closed.connect(self._close_panel)
+        self.panel.edit_requested.connect(self.edit_record)
+        self.panel.menu_requested.connect(self._open_menu)
+        self.panel.attendance_sheet_requested.connect(self._print_attendance)
+
+    # Page interface used by the main window
+
+    def search_field(self) -> SearchField:
+        """Switch to the list view and return the field that searches the year's events."""
+        self.bar.segment.choose("list")
+        return self.bar.open_search()
+
+    def handle_scan(self, code: str) -> bool:
+        """Pass a scanned code to the displayed event's check-in; return whether it was accepted.
+
+        It is rejected when the list has the focus, because its letters may have selected another event.
+        """
+        check_in = self.panel.check_in
+        is_open = check_in.field.isVisible() and check_in.field.isEnabled() and not self.list.hasFocus()
+        if is_open:
+            check_in.controller.identify(code)
+        return is_open
+
+    def new_record(self) -> None:
+        """Open the form of a new event on the selected date."""
+        self._create_on(self.month.day)
+
+    def edit_record(self) -> None:
+        """Open the form of the event shown in the side panel."""
+        detail = self.panel.detail
+        if detail is not None and self._loaded is not None and not self._right.isHidden():
+            self.editor.open_existing(detail, self._loaded)
+            self._show_right(self.editor)
+
+    def repeat_record(self) -> None:
+        """Open the repeat dialog for the selected rows, else the displayed event, else the season."""
+        self.live.call_when_loaded(lambda: self._repeat(self._get_selected_ids()))
+
+    def go_to(self, route: Route) -> None:
+        """Show an event, start a new one or repeat events for next season, as the route asks."""
+        match route:
+            case EventRoute(event_id, registration_id):
+                self._registration_to_focus = registration_id
+                self.show_record(event_id)
+            case NewEventRoute(body_id):
+                self.live.call_when_loaded(lambda: self._create_on(self.month.day, body_id))
+            case NextSeasonRoute():
+                self._repeat(())
+
+    def show_record(self, record_id: int) -> None:
+        """Show an event in its month and focus its registration field."""
+        self._should_focus_check_in = True
+        self._reveal_event(record_id)
+
+    def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return the selected event's title and action menu, or None if it is not loaded."""
+        if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
+            return None
+        return detail.row.title, self.record_actions.build_menu(detail, self.edit_record)
+
+    def get_exportable_list(self) -> ExportableList:
+        """Return the displayed list for export; in month view, the month's entries with all columns."""
+        title = _("Events {month}", month=locale_formatting.format_month_year(self.month.day))
+        if self.views.shows_month:
+            return ExportableList(title=title, columns=build_event_columns(), rows=self._get_filtered_entries())
+        return replace(build_exportable_list(self.list), title=title)
+
+    def export_rows(self) -> None:
+        self.record_actions.export(self.get_exportable_list(), self.month.day)
+
+    def save_state(self) -> None:
+        """Save the view and the column layout in the settings."""
+        settings = self.context.settings
+        if settings is not None:
+            self.views.set_compact_columns(False)
+            settings.ui["events"] = {"view": self.bar.segment.current(), "columns": self.list.columns_state()}
+
+    def _restore_state(self) -> None:
+        settings = self.context.settings
+        saved = settings.ui.get("events") if settings is not None else None
+        if saved:
+            self.list.restore_columns_state(saved.get("columns", {}))
+            self.bar.segment.choose(saved.get("view", "month"))
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self.bar, self.views.focus_target, self._right]
+
+    def on_escape(self) -> None:
+        """Handle Escape: close the search if it is open, otherwise the side panel or form."""
+        if self.bar.is_searching:
+            self.bar.close_search()
+            self._show_entries()
+        elif not self._right.isHidden():
+            if self._right.currentWidget() is self.panel:
+                self._close_panel()
+            else:
+                self._leave_editor()
+
+    # Reading
+
+    def _load(self, year: int) -> None:
+        self.live.set_query(lambda app: load_year_calendar(app, year), self._show_loaded)
+
+    def _show_loaded(self, loaded: YearCalendar) -> None:
+        is_first = self._loaded is None
+        self._loaded = loaded
+        self.month.set_today(loaded.defaults.today)
+        self.bar.set_year(loaded.counts)
+        if "editor" in vars(self):
+            self.editor.set_choices(loaded)
+        if is_first:
+            self.month.set_day(loaded.defaults.today)
+        self._show_entries()
+        if is_first and self._selected_event_id is None:
+            self._choose_next()
+
+    def _choose_next(self) -> None:
+        """Open the running or next event in the side panel, unless that would cover the month."""
+        if self._split.is_narrow:
+            return
+        entry = find_next_event(self._get_filtered_entries(), self._app.clock.now())
+        if entry is not None:
+            self._choose(entry.record_id)
+
+    # Showing
+
+    def _get_filtered_entries(self) -> tuple[EventCalendarEntry, ...]:
+        """Return the month's entries in the selected family, or the year's while searching."""
+        return tuple(filter_entries_by_group(self._get_period_entries(), self.bar.group))
+
+    def _get_period_entries(self) -> list[EventCalendarEntry]:
+        if self._loaded is None:
+            return []
+        day = self.month.day
+        return self._loaded.get_year_entries(day.year) if self.bar.is_searching else self._loaded.get_month_entries(day)
+
+    def _show_entries(self) -> None:
+        if self._loaded is None:
+            return
+        text = self.bar.search.text() if self.bar.is_searching else ""
+        view = [entry for entry in self._get_period_entries() if matches_search_key(text, entry.search_key)]
+        counts = {
+            key: sum(get_filter_group(entry) == key for entry in view)
+            for key, _label in event_text.list_group_filters()
+        }
+        self.bar.set_counts({ALL_GROUPS: len(view), **counts})
+        self.bar.set_month(self.month.day)
+        self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
+        self.model.replace(self._get_filtered_entries())
+        self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
+        self._show_view(self.bar.segment.current())
+
+    def _show_view(self, view: str) -> None:
+        if view == "month":
+            if self.bar.is_searching:
+                self.bar.close_search()
+            self.views.show_month()
+            return
+        if self._loaded is not None and not self.model.shown_count():
+            family_name = dict(event_text.list_group_filters()).get(self.bar.group, "")
+            text = self.bar.search.text() if self.bar.is_searching else ""
+            self.views.update_empty_state(text=text, family=family_name, has_any=bool(self._loaded.entries))
+        self.views.show_list(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
+
+    def _show_all(self) -> None:
+        self.bar.choose_group(ALL_GROUPS)
+
+    def _search(self, text: str) -> None:
+        self.model.set_search(text)
+        self._show_entries()
+
+    # The month
+
+    def _move_month(self, by: int) -> None:
+        self.month.set_day(add_months(self.month.day, by))
+
+    def _go_to_today(self) -> None:
+        self.month.set_day(self._today)
+
+    def _on_day_changed(self, day: date) -> None:
+        if (
+            self._event_to_reveal is None
+            and self.panel.isVisible()
+            and self.panel.is_event_outside_month(self._selected_event_id, day)
+        ):
+            self._close_panel()
+        if self._loaded is None or day.year != self._loaded.year:
+            self.bar.set_month(day)
+            self._load(day.year)
+        else:
+            self._show_entries()
+
+    # One event
+
+    def _open_entry(self, entry_id: str) -> None:
+        kind, _colon, number = entry_id.partition(":")
+        if kind == "event":
+            self._choose(int(number))
+        else:
+            self.context.go_to(MeetingRoute(int(number)))
+
+    def _enter_entry(self, entry_id: str) -> None:
+        """Open an entry, and focus its check-in field only once its own participants are loaded."""
+        self._should_focus_check_in = entry_id.startswith("event:")
+        self._open_entry(entry_id)
+
+    def _on_row_chosen(self, entry: EventCalendarEntry | None) -> None:
+        if entry is not None and entry.is_event and entry.record_id != self._selected_event_id:
+            self._choose(entry.record_id)
+
+    # Actions
+
+    def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
+        """Handle the Delete key by cancelling the events, which keeps their registrations."""
+        events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
+        if events:
+            self.record_actions.cancel([entry.record_id for entry in events])
+
+    def _get_selected_ids(self) -> list[str]:
+        selected = [] if self.views.shows_month else [entry.id for entry in self.list.selected_rows()]
+        return selected or ([] if self._selected_event_id is None else [f"event:{self._selected_event_id}"])
+
+    def _repeat(self, keys: Sequence[str]) -> None:
+        from secretariat.features.recurrence.ui.repeat_event_dialog import RepeatDialog
+
+        dialog = RepeatDialog(self, self.context, keys, self.month.day)
+        dialog.created.connect(self._show_first_copy)
+        dialog.open()
+
+    def _show_first_copy(self, first: ScheduledOccasion) -> None:
+        if first.is_meeting or self._split.is_narrow:  # in a narrow window the panel would cover the month
+            self.month.set_day(first.day)
+        else:
+            self._reveal_event(int(first.key.partition(":")[2]))
+
+    def _open_list_menu(self, position: QPoint, entries: Sequence[EventCalendarEntry]) -> None:
+        if len(entries) == 1 and entries[0].is_event:
+            self._open_menu(position)
+        elif self._loaded is not None:
+            menu = self.list.create_context_menu(entries)
+            self.record_actions.add_bulk_actions(menu, entries, self._loaded.groups)
+            menu.popup(position)
+
+    def _open_menu(self, position: QPoint) -> None:
+        if (titled_menu := self.build_current_record_menu()) is not None:
+            titled_menu[1].popup(position)
+
+    def _print_attendance(self) -> None:
+        detail = self.panel.detail
+        if detail is not None:
+            self.record_actions.print_attendance(detail)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Change month on Page Up and Page Down in the month view."""
+        if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.views.shows_month:
+            self._move_month(-1 if event.key() == Qt.Key.Key_PageUp else 1)
+            return
+        super().keyPressEvent(event)

@@ -1,0 +1,139 @@
+"""Provide the actions on an event's participants: import, export, corrections and payments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QObject
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.features.events.rows import EventDetail, RegistrationRow
+from secretariat.features.events.rules import OCCUPYING_STATES, EventState
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.page_base import Page
+
+PARTICIPANT_FILE_SUFFIXES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
+ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
+"""A menu entry: (text, icon name, callback)."""
+
+
+class ParticipantActions(QObject):
+    """Open the dialogs about an event's participants, importing each on first use."""
+
+    def __init__(self, context: UiContext, owner: QWidget) -> None:
+        super().__init__(owner)
+        self._context, self._owner = context, owner
+
+    @property
+    def _page(self) -> Page:
+        widget: QWidget | None = self._owner
+        while widget is not None and not isinstance(widget, Page):
+            widget = widget.parentWidget()
+        assert widget is not None
+        return widget
+
+    @property
+    def may_record(self) -> bool:
+        return not self._context.opened.store.is_read_only
+
+    def iter_event_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
+        """Yield the entries of an event's menu that concern its participants."""
+        if self.may_record and detail.row.state is not EventState.CANCELLED:
+            yield (
+                _("Paste participants…"),
+                "people",
+                lambda: self.open_import(detail, QGuiApplication.clipboard().text()),
+            )
+            yield _("Import participants…"), "upload", partial(self._choose_file, detail)
+            yield _("Tariffs and options…"), "euro", partial(self.edit_ticket_types, detail)
+        if detail.registrations:
+            yield _("Export the people…"), "download", partial(self._export, detail)
+        if detail.row.counts.taken:
+            yield _("List for the caterer…"), "printer", partial(self._print_for_caterer, detail)
+        if emails := [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]:
+            yield _("Copy the addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
+
+    def iter_registration_actions(self, detail: EventDetail, row: RegistrationRow) -> Iterator[ParticipantMenuEntry]:
+        """Yield the menu entries that edit one registration or its payments; none if read-only."""
+        if not self.may_record:
+            return
+        tickets = self._context.opened.tickets
+        yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
+        if row.price > row.paid:
+            yield _("Note a payment…"), "euro", partial(self.record_payment, detail, row)
+        if row.paid > 0:
+            yield _("Note a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
+        if row.left < 0:
+            keep_text = _(
+                "Keep the {amount}: nothing is given back",
+                amount=locale_formatting.format_money(-row.left, detail.currency),
+            )
+            yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
+        for payment in row.payments:
+            if payment.id is not None:
+                text = _(
+                    "Noted by mistake: {amount} on {day}",
+                    amount=locale_formatting.format_money(payment.amount, detail.currency),
+                    day=locale_formatting.format_short_day_month(payment.on),
+                )
+                yield text, "trash", partial(self._run, tickets.delete_payment, payment.id)
+
+    def open_import(self, detail: EventDetail, source: Path | str) -> None:
+        """Open the participant import preview for a file or pasted text."""
+        from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
+
+        ParticipantImportDialog(self._owner, self._context, detail.row.id, source).begin()
+
+    def edit(self, detail: EventDetail, row: RegistrationRow) -> None:
+        """Open the form of a registration."""
+        from secretariat.features.events.ui.registration_and_ticket_forms import open_registration_form
+
+        if self.may_record:
+            open_registration_form(self._page, detail, row)
+
+    def record_payment(self, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
+        """Open the form that records a ticket payment or refund."""
+        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
+
+        open_ticket_payment_form(self._page, detail, row, is_refund=is_refund)
+
+    def edit_ticket_types(self, detail: EventDetail) -> None:
+        """Open the form of an event's tariffs and options."""
+        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_types_form
+
+        tickets, show = self._context.opened.tickets, partial(open_ticket_types_form, self._page, detail)
+        act(self._context, lambda _progress: tickets.late_pay_as_guests(), on_done=show, owner=self)
+
+    def _run(self, call: Callable[[int], None], id_: int) -> None:
+        act(self._context, lambda _progress: call(id_))
+
+    def _choose_file(self, detail: EventDetail) -> None:
+        kinds = (
+            (_("Lists of participants"), " ".join(f"*{suffix}" for suffix in PARTICIPANT_FILE_SUFFIXES)),
+            (_("All files"), "*"),
+        )
+        if chosen := self._context.ask_open(self._owner, _("Choose the file of participants"), kinds):
+            self.open_import(detail, chosen)
+
+    def _export(self, detail: EventDetail) -> None:
+        from secretariat.features.events.ui.participant_export import build_participant_list
+        from secretariat.ui.list_export import export_list_to_file
+
+        export_list_to_file(self._context, self._owner, build_participant_list(detail))
+
+    def _print_for_caterer(self, detail: EventDetail) -> None:
+        from secretariat.features.events.ui.participant_export import build_caterer_list
+        from secretariat.ui.list_export import preview_list_print
+
+        preview_list_print(self._context, self._owner, build_caterer_list(detail))
+
+    def _copy(self, emails: list[str]) -> None:
+        from secretariat.ui.open_external import copy_addresses
+
+        copy_addresses(self._context, emails)

@@ -1,0 +1,255 @@
+"""Show the forms for a registration, its payments, and an event's tariffs and options."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import ValidationError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.money import get_currency
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.events.commands.tickets_and_participant_import import (
+    EditRegistration,
+    RecordTicketPayment,
+    RenameReason,
+    SetTicketTypes,
+)
+from secretariat.features.events.rows import EventDetail, RegistrationRow
+from secretariat.features.events.rules.catering_counts import find_form_answer, list_form_questions
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    CHECKIN_PAYMENT_METHODS,
+    YES,
+    ZERO,
+    TicketType,
+    is_affirmative_answer,
+)
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+
+_PAYMENT_METHODS = (*CHECKIN_PAYMENT_METHODS, PaymentMethod.TRANSFER)
+_EMPTY_LINES = 3
+_LONGEST_LABEL = 40
+_FRAME_HEIGHT, _LINE_HEIGHT = 190, 66
+
+
+class _RegistrationForm:
+    """Edit a registration; the price follows the tariff and options until the user types one."""
+
+    def __init__(self, detail: EventDetail, row: RegistrationRow) -> None:
+        self._row, self._prices, self._answers = row, detail.prices, dict(row.options)
+        self._is_price_typed = False
+        self._questions = list_form_questions(
+            detail.ticket_types, (dict(registration.options) for registration in detail.registrations)
+        )
+        self.values = {key: getattr(row, key) for key in EditRegistration.__dataclass_fields__ if hasattr(row, key)}
+        form = self.form = FormWidget()
+        form.add("name", _("Name"), QLineEdit(), 6, required=True)
+        form.add("organisation_name", _("Organisation"), QLineEdit(), 6)
+        if row.person_id is not None:
+            reasons = (
+                (None, _("To choose")),
+                (RenameReason.MISSPELT, _("It was misspelt: correct their record too")),
+                (RenameReason.REPLACED, _("Somebody else comes in their place")),
+            )
+            form.add("renaming", _("Why does the name change?"), ComboField(reasons)).hide()
+        form.add("email", _("E-mail"), QLineEdit(), 6)
+        form.add("note", _("Notes"), QLineEdit(), 6)
+        self._add_options(detail)
+        tariffs = {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
+        if tariffs := ({row.tariff: row.tariff} if row.tariff else {}) | tariffs:
+            form.add("tariff", _("Tariff"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
+        price = MoneyEdit(currency=get_currency(detail.currency))
+        price.setPlaceholderText(_("That of a member, or of a guest"))
+        paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
+        form.add("price", _("Price"), price, 6, help=paid)
+        form.changed.connect(self._on_field_changed)
+
+    def _add_options(self, detail: EventDetail) -> None:
+        priced = {option.name: option for option in self._prices.options if option.price}
+        for index, question in enumerate(self._questions):
+            answer, key = find_form_answer(question, self._answers), f"option_{index}"
+            if question in priced:
+                text = _format_with_price(priced[question], detail).replace("&", "&&")
+                self.form.add(key, _("Option"), QCheckBox(text), 6).control.setAccessibleName(question)
+            else:
+                title = question if len(question) < _LONGEST_LABEL else f"{question[:_LONGEST_LABEL]}…"
+                self.form.add(key, title, QLineEdit(), 6).setToolTip(question)
+            self.values[key] = is_affirmative_answer(answer) if question in priced else answer
+
+    def _collect_answers(self, values: Mapping[str, Any]) -> dict[str, str]:
+        answers = {}
+        for index, question in enumerate(self._questions):
+            typed, before = values[f"option_{index}"], find_form_answer(question, self._answers)
+            if isinstance(typed, bool):
+                typed = before if typed == is_affirmative_answer(before) else _(YES) if typed else ""
+            answers[
+                next(
+                    (
+                        stored_question
+                        for stored_question in self._answers
+                        if name_key(stored_question) == name_key(question)
+                    ),
+                    question,
+                )
+            ] = typed
+        return answers
+
+    def _on_field_changed(self, key: str) -> None:
+        values, row, prices = self.form.values(), self._row, self._prices
+        if "renaming" in values:
+            self.form.fields["renaming"].setVisible(values["name"] != row.name)
+        self._is_price_typed |= key == "price"
+        if self._is_price_typed:
+            return
+        base_price: Decimal | None = row.price - prices.compute_options_price(self._answers)
+        is_other = name_key(values["name"]) != name_key(row.name) and values.get("renaming") != RenameReason.MISSPELT
+        is_other |= values["organisation_name"] != row.organisation_name
+        if values.get("tariff", "") != row.tariff:
+            tariff = prices.find_tariff(values["tariff"])
+            base_price = tariff.price if tariff else None
+        elif (
+            is_other
+            and not row.tariff
+            and prices.member != prices.guest
+            and base_price in (prices.member, prices.guest)
+        ):
+            base_price = None
+        price = (
+            None
+            if base_price is None
+            else max(ZERO, base_price + prices.compute_options_price(self._collect_answers(values)))
+        )
+        set_control_value(self.form.fields["price"].control, price)
+
+    def build_command(self, values: dict[str, Any]) -> EditRegistration:
+        """Build the command that edits the registration from the form's values."""
+        arguments = {key: value for key, value in values.items() if not key.startswith("option_")}
+        arguments["renaming"] = RenameReason(arguments["renaming"]) if arguments.get("renaming") else None
+        return EditRegistration(
+            registration_id=self._row.id, version=self._row.version, options=self._collect_answers(values), **arguments
+        )
+
+    def begin(self, dialog: FormDialog) -> None:
+        """Open the dialog with the focus on the name, which is corrected most often."""
+        dialog.begin(self.values)
+        self._is_price_typed = self.form.value("price") != self._row.price
+        self._on_field_changed("")
+        self.form.focus("name")
+
+
+def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
+    """Open the form that edits a registration's name, tariff, options and price."""
+    editor = _RegistrationForm(detail, row)
+    dialog = FormDialog(
+        page,
+        editor.form,
+        title=_("Registration of {name}", name=row.name),
+        subtitle=detail.row.title,
+        verb=_("Save"),
+        make=editor.build_command,
+        send=page.context.opened.tickets.edit_registration,
+        size=_compute_dialog_size(editor.form, 2),
+        draft_name=f"registration:{row.id}",
+    )
+    editor.begin(dialog)
+
+
+def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
+    """Open the form that records a ticket payment or refund, prefilled with the balance."""
+    context, form = page.context, FormWidget()
+    form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(detail.currency)), 4, required=True)
+    means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
+    form.add("method", _("Means of payment"), ComboField(means), 4, missing=_("Say how it was paid."))
+    form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
+    hint = _("This is noted on the registration. It enters the accounts with its line of the bank statement.")
+    form.add_widget(label(hint, "small", wrap=True))
+    title = _("Refund to {name}", name=row.name) if is_refund else _("Payment of {name}", name=row.name)
+    price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
+    balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
+    FormDialog(
+        page,
+        form,
+        title=title,
+        subtitle=f"{detail.row.title} · {balance_text}",
+        verb=pgettext("place", "Note the refund") if is_refund else _("Note the payment"),
+        make=lambda values: RecordTicketPayment(registration_id=row.id, is_refund=is_refund, paid=row.paid, **values),
+        send=context.opened.tickets.record_payment,
+        size=QSize(640, 300),
+        draft_name=f"place-paid:{row.id}:{is_refund}",
+    ).begin({"amount": max(ZERO, -row.left if is_refund else row.left) or None, "paid_on": context.today()})
+
+
+def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: bool) -> None:
+    """Open the form of an event's tariffs and options, with empty lines for new ones."""
+    form, values = FormWidget(), dict[str, Any](late=late_pay_as_guests)
+    # Keyed by name, so that a draft still finds its line after a colleague adds or removes another.
+    lines = {f"of_{name_key(existing.name)}": existing for existing in detail.ticket_types}
+    lines |= {str(index): TicketType("") for index in range(_EMPTY_LINES)}
+    for line_key, ticket_type in lines.items():
+        name = QLineEdit()
+        name.setPlaceholderText(_("Lunch, Student…") if line_key == "0" else "")
+        form.add(f"name_{line_key}", _("Name"), name, 4)
+        kinds = ComboField([(False, _("Option, added to the price")), (True, _("Tariff, instead of the price"))])
+        form.add(f"is_tariff_{line_key}", _("What it is"), kinds, 5)
+        form.add(f"price_{line_key}", _("Price"), MoneyEdit(currency=get_currency(detail.currency)), 3)
+        values |= {
+            f"name_{line_key}": ticket_type.name,
+            f"is_tariff_{line_key}": ticket_type.is_tariff,
+            f"price_{line_key}": ticket_type.price or None,
+        }
+    form.add("late", _("For all events"), QCheckBox(_("Members who are late with their dues pay the guest price")))
+
+    def build_command(typed: dict[str, Any]) -> SetTicketTypes:
+        ticket_types = (
+            TicketType(typed[f"name_{line_key}"], typed[f"price_{line_key}"] or ZERO, typed[f"is_tariff_{line_key}"])
+            for line_key in lines
+        )
+        try:
+            return SetTicketTypes(
+                event_id=detail.row.id,
+                ticket_types=tuple(ticket_types),
+                late_pay_as_guests=typed["late"],
+                previous=(detail.ticket_types, late_pay_as_guests),
+            )
+        except ValidationError as error:
+            keys = {
+                f"{part}_{rank}": f"{part}_{line_key}"
+                for rank, line_key in enumerate(lines)
+                for part in ("name", "price")
+            }
+            raise ValidationError({keys[key]: field_error for key, field_error in error.errors.items()}) from error
+
+    FormDialog(
+        page,
+        form,
+        title=_("Tariffs and options"),
+        verb=_("Save"),
+        make=build_command,
+        size=_compute_dialog_size(form, 3),
+        subtitle=_("Beside the prices for members and guests. Those who are registered keep their price."),
+        send=page.context.opened.tickets.set_ticket_types,
+        draft_name=f"offers:{detail.row.id}",
+    ).begin(values)
+
+
+def _compute_dialog_size(form: FormWidget, fields_per_row: int) -> QSize:
+    """Return a size that fits all the rows of a form, plus one."""
+    return QSize(680, _FRAME_HEIGHT + _LINE_HEIGHT * (len(form.fields) // fields_per_row + 1))
+
+
+def _format_with_price(ticket_type: TicketType, detail: EventDetail) -> str:
+    return f"{ticket_type.name} · {locale_formatting.format_money(ticket_type.price, detail.currency)}"

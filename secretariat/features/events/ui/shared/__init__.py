@@ -1,0 +1,1 @@
+"""Provide the event picker that the screens of other features may use."""

@@ -1,0 +1,166 @@
+"""Show the toolbar of the events page: view, month, family filter and yearly count."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QResizeEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.events.rows import YearCounts
+from secretariat.features.events.ui import event_text
+from secretariat.ui import theme
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import button, icon_button, label
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import Toolbar
+
+ALL_GROUPS = ""
+
+
+class EventsBar(Toolbar):
+    """Emit the user's toolbar requests for the events page to handle."""
+
+    view_chosen = Signal(str)
+    month_moved = Signal(int)
+    today_requested = Signal()
+    group_chosen = Signal(str)
+    create_requested = Signal()
+    repeat_requested = Signal()
+    searched = Signal(str)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._is_searching = False
+        self.segment = SegmentedControl(
+            [("month", _("Month"), "calendar"), ("list", _("List"), "list")], name=_("Month or list")
+        )
+        self.previous = icon_button(
+            "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
+        )
+        self.next = icon_button(
+            "right", _("Next month"), on=lambda: self.month_moved.emit(1), repeatable=True, key="PgDn"
+        )
+        self.month = label("", "sub")
+        self.month.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.today = button(_("Today"), on=self.today_requested.emit, compact=True)
+        self.chips = ChipBar()
+        self.chips.add_state(ALL_GROUPS, pgettext("events", "All"), checked=True)
+        for key, text in event_text.list_group_filters():
+            self.chips.add_state(key, text)
+        self.family = Chip(pgettext("event", "Kind"), kind="field")
+        self.family.clicked.connect(self._open_families)
+        self.family.removed.connect(lambda: self.choose_group(ALL_GROUPS))
+        self.search = SearchField(_("Title, place, host…"), key="Ctrl+F", delay=60)
+        self.search.setFixedWidth(220)
+        self.search.hide()
+        self.year = label("", "small")
+        self.new = button(_("New event"), "primary", icon="plus", on=self.create_requested.emit)
+        self.add_left(self.segment, 4, self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
+        self.add_left(self.search)
+        self.repeat = icon_button("copy", _("Do again…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D")
+        self.repeat_with_text = button(
+            _("Do again…"), icon="copy", on=self.repeat_requested.emit, tip=self.repeat.toolTip()
+        )
+        self.repeat_with_text.hide()
+        self.add_right(self.year, self.repeat, self.repeat_with_text, self.new)
+        self.family.hide()
+        self.segment.chosen.connect(self.view_chosen)
+        self.chips.chosen.connect(self._on_group_chosen)
+        self.search.searched.connect(self.searched)
+
+    def set_month(self, day: date) -> None:
+        """Show the month's name, reserving the width of the longest name so that nothing shifts."""
+        self.month.setText(locale_formatting.format_month_year(day))
+        metrics = QFontMetrics(theme.current().font("sub"))
+        months = (locale_formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
+        self.month.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
+
+    def set_counts(self, counts: Mapping[str, int]) -> None:
+        """Show the number of events on each family's filter chip."""
+        self.chips.set_counts(dict(counts))
+        self._fit_to_width()
+
+    def set_year(self, counts: YearCounts) -> None:
+        """Show the year's event count, such as « 47 tenus sur 110 en 2027 »."""
+        self.year.setText(_("{held} held of {total} in {year}", held=counts.held, total=counts.total, year=counts.year))
+        self._fit_to_width()
+
+    @property
+    def group(self) -> str:
+        """Return the selected event family, or an empty string for all."""
+        return self.chips.current()
+
+    def choose_group(self, key: str) -> None:
+        """Select the filter chip of an event family; an empty key selects all."""
+        self.chips.choose(key)
+
+    @property
+    def is_searching(self) -> bool:
+        """Return whether the search field currently replaces the month navigation."""
+        return self._is_searching
+
+    def open_search(self) -> SearchField:
+        """Show the search field, which looks through the whole year."""
+        self._is_searching = True
+        self._fit_to_width()
+        return self.search
+
+    def close_search(self) -> None:
+        """Clear and hide the search field."""
+        self.search.clear()
+        self._is_searching = False
+        self._fit_to_width()
+
+    def minimumSizeHint(self) -> QSize:
+        # Controls that do not fit are hidden, so the window may be narrower than their total width.
+        return QSize(560, super().minimumSizeHint().height())
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the toolbar's controls to the new width."""
+        super().resizeEvent(event)
+        self._fit_to_width()
+
+    def _fit_to_width(self) -> None:
+        """Hide the controls that do not fit, least useful first; one chip then replaces the families."""
+        months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
+        essential = (self.segment, self.repeat, self.new, *((self.search,) if self._is_searching else months))
+        space = (
+            self.width()
+            - sum(max(control.sizeHint().width(), control.minimumWidth()) + 8 for control in essential)
+            - 60
+        )
+        chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
+        has_chips = space >= chips
+        has_year = space >= (chips if has_chips else self.family.sizeHint().width() + 8) + year
+        visibility = dict.fromkeys(months, not self._is_searching)
+        visibility |= {self.search: self._is_searching, self.chips: has_chips, self.family: not has_chips}
+        visibility[self.year] = has_year
+        spare = space - (chips if has_chips else self.family.sizeHint().width() + 8) - year * has_year
+        has_text = spare >= self.repeat_with_text.sizeHint().width() - self.repeat.sizeHint().width()
+        visibility |= {self.repeat: not has_text, self.repeat_with_text: has_text}
+        # Hide before showing, so that the bar never requests more width than the window has.
+        for widget, is_shown in sorted(visibility.items(), key=lambda item: item[1]):
+            widget.setVisible(is_shown)
+        bar = self.layout()
+        if has_year and bar is not None:
+            bar.invalidate()
+            self.year.setVisible(bar.minimumSize().width() <= self.width())
+
+    def _open_families(self) -> None:
+        menu = PlainMenu(self)
+        for key, text in ((ALL_GROUPS, pgettext("events", "All")), *event_text.list_group_filters()):
+            action = menu.addAction(text)
+            action.setCheckable(True)
+            action.setChecked(key == self.group)
+            action.triggered.connect(lambda _checked=False, chosen=key: self.choose_group(chosen))
+        self.family.open_menu(menu)
+
+    def _on_group_chosen(self, key: str) -> None:
+        self.family.set_value(dict(event_text.list_group_filters()).get(key, ""))
+        self.group_chosen.emit(key)

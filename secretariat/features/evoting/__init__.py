@@ -1,0 +1,12 @@
+"""Export voters to an online voting tool, and import its results."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("meetings",),
+    is_optional=True,
+    title=N_("Online voting"),
+    summary=N_("Give the list of voters to a voting site, then import the results."),
+)

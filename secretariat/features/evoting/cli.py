@@ -1,0 +1,110 @@
+"""Define the online voting commands, which export the voters and import the votes."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, check_output_path
+from secretariat.cli.console import echo, echo_error, echo_saved
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+
+_TOOLS = ("belenios", "balotilo", "limesurvey", "form", "table")
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``votes`` subcommands."""
+    votes = commands.add_parser("votes", help=_("the online votes of a meeting"))
+    votes.add_argument("reference", metavar="REF")
+    actions = votes.add_subparsers(dest="action", required=True)
+    voters = add_command(actions, "voters", write_voters, _("write the file of the voters for a voting tool"))
+    voters.add_argument("--tool", choices=_TOOLS, default="table")
+    voters.add_argument("target", metavar="TARGET")
+    add_command(actions, "questions", show_questions, _("the questions to paste into a voting tool"))
+    import_parser = add_command(
+        actions, "import", import_votes, _("take in the votes, or the list of voters and the result")
+    )
+    import_parser.add_argument("files", nargs="+", metavar="FILE")
+    import_parser.add_argument("--postal", action="store_true", help=_("the votes came by post"))
+    import_parser.add_argument("--replace", action="store_true", help=_("in the place of those taken in before"))
+    import_parser.add_argument(
+        "--as-proposed", action="store_true", help=_("read unknown words and columns as is proposed")
+    )
+    import_parser.add_argument(
+        "--confirm", action="store_true", help=_("the file is that of this meeting and of this round")
+    )
+    import_parser.add_argument("--dry-run", action="store_true", help=_("say what would be taken, and record nothing"))
+
+
+def _prepare_meeting(context: CommandContext, arguments: Any) -> int:
+    """Return the meeting's id, after creating the resolutions of its agenda as opening the meeting does."""
+    meeting_id = context.app.meetings.find(arguments.reference)
+    with suppress(UserError):
+        context.app.voting.create_resolutions_from_agenda(meeting_id)
+    return meeting_id
+
+
+def write_voters(context: CommandContext, arguments: Any) -> None:
+    """Export a meeting's voters in the format of an online voting tool."""
+    from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
+
+    target = check_output_path(arguments.target)
+    context.app.voting.write_voters(context.app.meetings.find(arguments.reference), VotingTool(arguments.tool), target)
+    echo_saved(target, as_json=False)
+
+
+def show_questions(context: CommandContext, arguments: Any) -> None:
+    """Print a meeting's open questions, to be pasted into an online voting tool."""
+    from secretariat.features.meetings.voting.rules.evoting.voter_list_export import format_poll_questions
+
+    echo(
+        format_poll_questions(
+            context.app.voting.load_import_context(_prepare_meeting(context, arguments)).open_polls
+        ).rstrip()
+    )
+
+
+def import_votes(context: CommandContext, arguments: Any) -> None:
+    """Import online or postal votes into a meeting.
+
+    No tally is shown, because the people in the room may not have voted yet.
+    """
+    from dataclasses import replace
+
+    from secretariat.features.meetings.voting.commands import ImportOnlineVotes
+    from secretariat.features.meetings.voting.rules.enums import VoteChannel
+    from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
+    from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
+    from secretariat.features.meetings.voting.rules.evoting.summary_text import format_ballot_status, format_turnout
+    from secretariat.formats.sandboxed_readers import open_votes
+
+    files = tuple(open_votes(Path(name)) for name in arguments.files)
+    meeting_id = _prepare_meeting(context, arguments)
+    voting_context = context.app.voting.load_import_context(meeting_id)
+    counted_as = VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC
+    answers = VoteImportOptions(counted_as=counted_as, replaces=arguments.replace, is_confirmed=arguments.confirm)
+    analysis = preview_vote_import(voting_context, files, answers)
+    while arguments.as_proposed and (
+        proposed := {question.key: question.proposal for question in analysis.prompts if question.proposal}
+    ):
+        for question in analysis.prompts:
+            if question.proposal:
+                echo(f"{question.text} = {dict(question.options)[question.proposal]}")
+        answers = replace(answers, meanings={**answers.meanings, **proposed})
+        analysis = preview_vote_import(voting_context, files, answers)
+    for line in analysis.lines:
+        if line.status not in (BallotStatus.COUNTED, BallotStatus.ABSENT):
+            echo_error(
+                _("Line {line}, {voter}", line=line.id, voter=line.who or "—") + f" · {format_ballot_status(line)}"
+            )
+    if not arguments.dry_run:
+        context.app.voting.import_online_votes(ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers))
+    elif analysis.obstacle is not None:
+        raise UserError(analysis.obstacle[0], **analysis.obstacle[1])
+    echo(
+        " · ".join(
+            (format_turnout(analysis.voter_count, analysis.votes), *(box.poll.name for box in analysis.boxes_to_record))
+        )
+    )

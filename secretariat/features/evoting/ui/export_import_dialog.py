@@ -1,0 +1,389 @@
+"""Show the « Vote en ligne » dialog, which exports a meeting's voters and imports their votes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.routes import LiveMeetingRoute
+from secretariat.features.evoting.ui import vote_import_text as evoting_text
+from secretariat.features.evoting.ui.import_banner import format_earlier_import
+from secretariat.features.evoting.ui.vote_import_view import VoteImportView
+from secretariat.features.evoting.ui.voter_export_view import VoterExportView
+from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.voting.commands import ImportOnlineVotes
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    VOTE_OVER_REASON,
+    VoteImportContext,
+    VoteImportSummary,
+)
+from secretariat.features.meetings.voting.rules.evoting.import_preview import (
+    CHANNEL_NOT_ALLOWED_MESSAGES,
+    may_store_original_file,
+)
+from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
+from secretariat.formats.sandboxed_readers import open_votes
+from secretariat.formats.table_types import VoteFile
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.double_click_guard import call_unless_busy
+from secretariat.ui.icons import set_icon
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    make_stack,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_filter import VOTE_FILE_EXTENSIONS, VoteFileDropFilter
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+PREPARE_TAB, IMPORT_TAB = "prepare", "take"
+_NARROW_WIDTH = 1060
+
+
+class EvotingDialog(ModalDialog):
+    """Prepare an online vote or import its files, following changes to the meeting.
+
+    No vote is recorded until the user confirms (Ctrl+Enter).
+    """
+
+    def __init__(
+        self, parent: QWidget, context: UiContext, meeting_id: int, *, current_poll_key: str, prepares: bool
+    ) -> None:
+        super().__init__(parent, _("Online vote"), size=QSize(1224, 720))
+        self._context, self._app, self._meeting_id = context, context.opened, meeting_id
+        self._import_context: VoteImportContext | None = None
+        self._shows_cards = self._is_recording = False
+        self.tabs = SegmentedControl(
+            [(PREPARE_TAB, _("Prepare the vote"), "upload"), (IMPORT_TAB, _("Take in the votes"), "download")],
+            name=_("Online vote"),
+        )
+        self.tabs.choose(PREPARE_TAB if prepares else IMPORT_TAB)
+        self.head.insertWidget(1, self.tabs)
+        self.export_view, self.import_view, self._drop_page = (
+            VoterExportView(),
+            VoteImportView(current_poll_key),
+            self._build_drop_page(),
+        )
+        self._pages = make_stack(self._drop_page, self.import_view, self.export_view)
+        self._pages.setMinimumSize(1, 1)  # Hidden pages must not make the dialog larger than its window.
+        self.progress = JobProgressBar()
+        self.progress.setContentsMargins(26, 8, 26, 8)
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.body.setSpacing(0)
+        for part, share in ((divider_line(), 0), (self._pages, 1), (self.progress, 0)):
+            self.body.addWidget(part, share)
+        self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
+        self._sign, self.footnote_label, self._key = (
+            ThemedIcon("info"),
+            label("", "small", wrap=True),
+            KeyCap("Ctrl+Enter"),
+        )
+        self.footer.takeAt(0)
+        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1), self._key), 1)
+        self.main = self.add_button("", "primary", icon="check", on=self._on_main_clicked)
+        self.tabs.chosen.connect(lambda _key: self._refresh())
+        self.import_view.changed.connect(self._refresh)
+        self.import_view.file_requested.connect(self.choose_file)
+        self.import_view.cards_requested.connect(self._show_cards)
+        self.import_view.ready.connect(self.main.setFocus)
+        VoteFileDropFilter(self, self.read_files, lambda: not self._app.store.is_read_only, extensions=("",))
+        self._live = LiveQuery(self, context)
+        self._refresh()
+        act(
+            context,
+            self._create_resolutions,
+            on_done=lambda _none: self._request_import_context(),
+            owner=self,
+            is_quiet=True,
+        )
+
+    def _build_drop_page(self) -> QWidget:
+        self.choose = button(_("Choose a file"), icon="upload", on=self.choose_file)
+        self.see = button(_("See the result"), icon="vote", on=self._see_result)
+        self.empty = EmptyState("upload", "", actions=(self.choose, self.see), tone="info")
+        self.error_strip, self._imports_layout = ResultStrip(), column(spacing=6)
+        zone = Panel("soft")
+        zone.add(None, self.empty, None)
+        page = Panel("surface", margins=(26, 14))
+        page.add(self.error_strip, (zone, 1), self._imports_layout)
+        return ScrollColumn(page)
+
+    def _create_resolutions(self, _progress: Progress) -> None:
+        """Create the resolutions of voted agenda items, as opening the meeting does."""
+        if not self._app.store.is_read_only:
+            with suppress(UserError):
+                self._app.voting.create_resolutions_from_agenda(self._meeting_id)
+
+    def _request_import_context(self) -> None:
+        self._live.set_query(lambda app: app.voting.load_import_context(self._meeting_id), self._show_import_context)
+
+    # Display
+
+    def _show_import_context(self, import_context: VoteImportContext) -> None:
+        is_first, self._import_context = self._import_context is None, import_context
+        self.set_subtitle(import_context.live_meeting.meeting.title)
+        self.export_view.show_context(import_context)
+        clear_layout(self._imports_layout)
+        for summary in import_context.imports:
+            save_button = button(
+                _("Save the file…"), "link", compact=True, on=partial(self._save_imported_file, summary)
+            )
+            self._imports_layout.addWidget(
+                wrap_layout(
+                    row(
+                        ThemedIcon("check", "ok"),
+                        ElidedLabel(format_earlier_import(summary, import_context)),
+                        save_button,
+                    )
+                )
+            )
+        show_added_widgets(self._imports_layout)
+        self.import_view.show_context(import_context)
+        if is_first:
+            self._take_focus()
+
+    def _refresh(self) -> None:
+        import_context, preview = self._import_context, self.import_view.preview
+        prepares = self.tabs.current() == PREPARE_TAB
+        self._pages.setCurrentWidget(self.export_view if prepares else self.import_view if preview else self._drop_page)
+        is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
+        self.head.setContentsMargins(*((20, 8, 14, 6) if is_narrow else (26, 16, 20, 12)))
+        self.footer.setContentsMargins(*((20, 8, 20, 8) if is_narrow else (26, 14, 26, 16)))
+        for view in (self.export_view, self.import_view):
+            view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
+        self.flip.setVisible(is_narrow and (prepares or preview is not None))
+        self.flip.setText(_("Back to the list") if self._shows_cards else _("The steps") if prepares else _("Result"))
+        is_over = import_context is not None and {poll.blocked_reason for poll in import_context.polls} == {
+            VOTE_OVER_REASON
+        }
+        can_import = import_context is not None and not is_over and not self._app.store.is_read_only
+        if is_over:
+            self.empty.set_texts(_("These votes are over"), _("Nothing is taken in any more."))
+        else:
+            self.empty.set_texts(
+                _("Drop the file of the votes here"),
+                _("As the tool gives it: answers, list of those who voted, or result. No column needs renaming."),
+            )
+        self.choose.setVisible(not is_over)
+        self.choose.setEnabled(can_import)
+        self.see.setVisible(is_over)
+        self.main.setText(_("Save the file") if prepares else evoting_text.format_import_button_label(preview))
+        set_icon(self.main, "download" if prepares else "check")
+        self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
+        self._key.setVisible(not prepares and self.main.isEnabled())
+        self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
+
+    def _show_footnote(self, sign: str, text: str, tone: str = "") -> None:
+        set_prop(self.footnote_label, tone=tone)
+        self._sign.set_picture(sign, tone or "text2")
+        self._sign.setVisible(bool(text))
+        self.footnote_label.setText(text)
+
+    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, ...]:
+        import_context, preview = self._import_context, self.import_view.preview
+        if (
+            import_context is not None
+            and (prepares or preview is None)
+            and not get_allowed_advance_channels(import_context.live_meeting.statutes)
+        ):
+            return "alert", _(CHANNEL_NOT_ALLOWED_MESSAGES[self.import_view.answers.counted_as]), "warn"
+        if prepares:
+            return "lock", _("This file holds addresses: delete it after the vote.")
+        if import_context is None or preview is None:
+            return "info", ""
+        secret = [box for box in preview.boxes_to_record or preview.boxes if box.poll.is_secret]
+        if any(len(set(box.voters.values())) == 1 for box in secret):
+            return "alert", _("Secret ballot with one voter in this file: the totals would tell that choice.")
+        if secret:
+            return "lock", _("Secret ballot: only the totals and the list of voters are kept, never the link.")
+        if is_narrow and preview.quorum is not None and preview.quorum.threshold is not None:
+            quorum = _("quorum reached") if preview.quorum.is_reached else _("quorum not reached")
+            return "info", f"{format_vote_count(preview.votes)} · {quorum}"
+        if import_context.is_meeting_closed:
+            return "info", _("The sitting is closed: these votes are decided at once. Ctrl Z undoes all.")
+        if import_context.is_past and not import_context.is_in_session:
+            return "info", _("Results are proclaimed in the sitting; without one, record the meeting as held first.")
+        if may_store_original_file(preview, import_context):
+            return "info", _("The file is attached to the meeting. Ctrl Z undoes all.")
+        return "info", _("The list of its voters is attached to the meeting. Ctrl Z undoes all.")
+
+    def _show_cards(self, is_shown: bool) -> None:
+        self._shows_cards = is_shown
+        self._refresh()
+
+    def _take_focus(self) -> None:
+        if self.tabs.current() == PREPARE_TAB:
+            self.export_view.tools[self.export_view.tool].setFocus()
+        elif self.import_view.preview is not None:
+            self.import_view.take_focus()
+        else:
+            (self.see if self.choose.isHidden() else self.choose).setFocus()
+
+    def _show_error(self, error: UserError | str) -> None:
+        if self.import_view.preview is None:
+            self.error_strip.set_result("bad", str(error))
+        else:
+            self._show_cards(False)
+            self.import_view.note.show_error(str(error))
+
+    # Files
+
+    def choose_file(self) -> None:
+        """Ask for a vote file and read it."""
+        kinds = [(_("Files of votes"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]
+        path = self._context.ask_open(self, _("Take in the votes"), kinds)
+        self.read_files([path] if path is not None else ())
+
+    def read_files(self, paths: Sequence[Path]) -> None:
+        """Parse vote files in the background, then show the import preview."""
+        if not paths:
+            return
+
+        def work(progress: Progress) -> list[VoteFile]:
+            return [open_votes(path, progress=progress) for path in paths]
+
+        self.tabs.choose(IMPORT_TAB)
+        job = act(
+            self._context,
+            work,
+            lane="files",
+            title=_("Reading the votes"),
+            on_done=self._on_files_read,
+            on_refused=self._show_error,
+            owner=self,
+        )
+        self.progress.follow(job)
+
+    def _on_files_read(self, files: Sequence[VoteFile]) -> None:
+        self.error_strip.set_result("bad", "")
+        self.import_view.add_files(files)
+        self._take_focus()
+
+    def _save_voters(self) -> None:
+        tool, import_context = self.export_view.tool, self._import_context
+        assert import_context is not None
+        plain = (
+            (_("Text file"), "*.txt") if tool in (VotingTool.BELENIOS, VotingTool.FORM) else (_("CSV file"), "*.csv")
+        )
+        kinds = get_spreadsheet_file_types() if tool is VotingTool.TABLE else (plain,)
+        name = _("voters {reference}", reference=import_context.live_meeting.meeting.reference) + kinds[0][1][1:]
+        if target := self._context.ask_save(self, _("Save the file"), name, kinds):
+            write_file(
+                self._context,
+                target,
+                lambda _p: self._app.voting.write_voters(self._meeting_id, tool, target),
+                title=_("Save the file"),
+                format_message=lambda _count: self._show_saved_message(target),
+                owner=self,
+            )
+
+    def _save_imported_file(self, summary: VoteImportSummary) -> None:
+        def work(_progress: Progress) -> None:
+            assert target is not None
+            with write_atomically(target) as partial_file:
+                partial_file.write_bytes(self._app.voting.load_imported_file(summary.id))
+
+        if target := self._context.ask_save(self, _("Save the file"), summary.file_name):
+            write_file(
+                self._context,
+                target,
+                work,
+                title=_("Save the file"),
+                owner=self,
+                format_message=lambda _none: self._show_saved_message(target),
+            )
+
+    def _show_saved_message(self, target: Path) -> str:
+        """Confirm the save in the footer, because the dialog covers the window's notices."""
+        text = _("“{name}” is saved.", name=target.name)
+        self._show_footnote("check", text)
+        return text
+
+    # Recording
+
+    def _on_main_clicked(self) -> None:
+        preview = self.import_view.preview
+        if self.tabs.current() == PREPARE_TAB:
+            self._save_voters()
+        elif preview is not None and preview.obstacle is not None:
+            self.import_view.take_focus()
+            self._show_footnote("alert", evoting_text.format_import_blocker(preview), "warn")
+        elif preview is not None and not self._is_recording:
+            command = ImportOnlineVotes(
+                meeting_id=self._meeting_id, files=self.import_view.files, answers=self.import_view.answers
+            )
+            self._is_recording = True
+            act(
+                self._context,
+                lambda _p: self._app.voting.import_online_votes(command),
+                on_done=lambda _reading: self.accept(),
+                on_refused=self._show_error,
+                owner=self,
+            ).ended.connect(self._on_import_ended)
+
+    def _on_import_ended(self) -> None:
+        self._is_recording = False
+
+    def _see_result(self) -> None:
+        self.accept()
+        self._context.go_to(LiveMeetingRoute(self._meeting_id))
+
+    def reject(self) -> None:
+        """Close the dialog, asking first if voter assignments or entered totals would be lost."""
+        answers = self.import_view.answers
+        if (len(answers.people) > 1 or answers.totals) and not self._context.ask(
+            self,
+            _("Close without recording these votes?"),
+            _("What you said of this file is forgotten."),
+            verb=_("Close"),
+            is_final=False,
+        ):
+            return
+        super().reject()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Run the main action on Ctrl+Enter, click the focused button on Enter, hide the cards on Escape."""
+        focus = self.focusWidget()
+        if is_submit_key(event):
+            if self.main.isEnabled():
+                call_unless_busy(self.main, self._on_main_clicked)
+        elif event.key() == Qt.Key.Key_Escape and self._shows_cards and self.flip.isVisible():
+            self._show_cards(False)
+        elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            super().keyPressEvent(event)
+        elif isinstance(focus, QPushButton) and not event.isAutoRepeat():
+            focus.click()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Refresh the dialog for the new size."""
+        super().resizeEvent(event)
+        self._refresh()

@@ -1,0 +1,203 @@
+"""Enter vote totals by hand or from a result file, for tools that only list the voters."""
+
+from __future__ import annotations
+
+from collections import Counter
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.evoting.ui.import_preview_cards import build_poll_title_label, may_show_result
+from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import (
+    compute_remaining_votes,
+    find_totals_mismatch,
+)
+from secretariat.features.meetings.voting.rules.evoting.ballot_tallies_per_poll import BallotBox
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    BALLOT_COUNT_KEY,
+    BLANK,
+    NULL,
+    VoteImportContext,
+)
+from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportPreview, count_expected_votes
+from secretariat.features.meetings.voting.rules.evoting.summary_text import format_turnout
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    row,
+    set_layout_spacing,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+
+PollCollegeKey = tuple[str, str]
+"""A (poll key, college) pair."""
+
+
+class _Field(VoteCountField):
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if is_submit_key(event):
+            event.ignore()
+        else:
+            super().keyPressEvent(event)
+
+
+class VoteTotalsCard(CardPanel):
+    """Edit the totals of each poll.
+
+    ``totals_edited`` carries a poll key and its counts by college. ``ended`` is emitted by Enter in the last field.
+    """
+
+    totals_edited = Signal(str, object)
+    ended = Signal()
+    field_focused = Signal(object)
+
+    def __init__(self) -> None:
+        super().__init__(margins=(16, 12), spacing=8)
+        self.turnout = label("", "small")
+        self.fields: dict[tuple[str, str, str], VoteCountField] = {}
+        self._states: dict[PollCollegeKey, QLabel] = {}
+        self._boxes: dict[str, BallotBox] = {}
+        self._votes: dict[PollCollegeKey, int] = {}
+        self._shape: object = None
+        self._polls = column(spacing=8)
+        self._hint = wrap_layout(row(KeyCap("R"), (label(_("puts the rest in the box"), "small"), 1)))
+        self.add(row(label(_("Totals of the tool"), "sub"), None, self.turnout), self._polls, self._hint)
+
+    def show_preview(
+        self, preview: VoteImportPreview, import_context: VoteImportContext, edited_polls: frozenset[str]
+    ) -> None:
+        """Show each poll's totals. Totals from a file may be hidden; those of ``edited_polls`` never are."""
+        self.turnout.setText(format_turnout(preview.voter_count, preview.votes) if preview.voter_count else "")
+        self._boxes = {box.poll.key: box for box in preview.boxes}
+        shape = [
+            (box.poll.key, box.poll.title, box.poll.colleges, _get_field_keys(box, edited_polls))
+            for box in preview.boxes
+        ]
+        if shape != self._shape:
+            self._shape = shape
+            self._build(edited_polls)
+        for (key, college), state in self._states.items():
+            box = self._boxes[key]
+            counts, votes = box.counts.get(college, Counter()), count_expected_votes(box, college, import_context)
+            self._votes[key, college] = votes
+            for (field_poll, field_college, name), field in self.fields.items():
+                if (field_poll, field_college) == (key, college) and field.number != counts.get(name, 0):
+                    field.setText(str(counts.get(name) or ""))
+            text, tone = _format_totals_status(box, college, votes)
+            state.setText(text)
+            set_prop(state, tone=tone)
+        self._hint.setVisible(bool(self.fields))
+
+    def take_focus(self) -> None:
+        """Focus the first empty field of the first totals that do not add up."""
+        wrong = next((key for key, state in self._states.items() if state.property("tone") != "ok"), None)
+        fields = [field for key, field in self.fields.items() if wrong in (None, key[:2])]
+        if fields:
+            self._focus_field(next((field for field in fields if not field.text()), fields[0]))
+
+    def _focus_field(self, field: VoteCountField) -> None:
+        field.setFocus()
+        self.field_focused.emit(field)
+
+    def _build(self, edited_polls: frozenset[str]) -> None:
+        clear_layout(self._polls)
+        self.fields, self._states = {}, {}
+        for index, box in enumerate(self._boxes.values()):
+            if index:
+                self._polls.addWidget(divider_line())
+            for college in box.poll.colleges:
+                self._polls.addWidget(self._build_poll_block(box, college, _get_field_keys(box, edited_polls)))
+        show_added_widgets(self._polls)
+        set_tab_order(self, tuple(self.fields.values()))
+
+    def _build_poll_block(self, box: BallotBox, college: str, keys: tuple[str, ...]) -> QWidget:
+        poll, grid = box.poll, QGridLayout()
+        set_layout_spacing(grid, spacing=2)
+        grid.setHorizontalSpacing(8)
+        column_count = 3 if poll.stage is not None and not poll.is_majority_judgment else 2
+        for index, key in enumerate(keys):
+            field = self.fields[poll.key, college, key] = _Field(
+                ", ".join(filter(None, (poll.name, college, poll.count_labels[key])))
+            )
+            field.textEdited.connect(partial(self._emit_totals, poll.key))
+            field.moved.connect(self._move_focus)
+            grid.addWidget(
+                ElidedLabel(poll.count_labels[key], "small"), index // column_count * 2, index % column_count
+            )
+            grid.addWidget(field, index // column_count * 2 + 1, index % column_count)
+        for index in range(column_count):
+            grid.setColumnStretch(index, 1)
+        state = self._states[poll.key, college] = label("", "small")
+        college_labels = [label(college, "caption")] if college else []
+        return wrap_layout(column(row(build_poll_title_label(poll), state), *college_labels, grid, spacing=4))
+
+    def _read_counts(self, key: str) -> dict[str, dict[str, int]]:
+        counts: dict[str, dict[str, int]] = {}
+        for (field_poll, college, name), field in self.fields.items():
+            if field_poll == key:
+                counts.setdefault(college, {})[name] = field.number
+        return counts
+
+    def _emit_totals(self, key: str, _text: str = "") -> None:
+        self.totals_edited.emit(key, self._read_counts(key))
+
+    def _move_focus(self, field: VoteCountField, by: int) -> None:
+        order = list(self.fields.values())
+        index = order.index(field) + by
+        if index >= len(order):
+            self.ended.emit()
+        elif index >= 0:
+            self._focus_field(order[index])
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Fill the focused field with the remaining votes when R is pressed."""
+        focused_key = next((field_key for field_key, field in self.fields.items() if field is self.focusWidget()), None)
+        if event.key() != Qt.Key.Key_R or focused_key is None:
+            super().keyPressEvent(event)
+            return
+        key, college, name = focused_key
+        rest = compute_remaining_votes(
+            self._boxes[key].poll, self._read_counts(key)[college], name, self._votes[key, college]
+        )
+        self.fields[focused_key].setText(str(rest))
+        self._emit_totals(key)
+
+
+def _get_field_keys(box: BallotBox, edited_polls: frozenset[str]) -> tuple[str, ...]:
+    """Return the answers that get a field; blank and null only if secret, an election, or in the file."""
+    if box.total_counts and box.poll.key not in edited_polls and not may_show_result(box):
+        return ()
+    has_all = box.poll.is_secret or box.poll.seats is not None
+    return tuple(key for key in box.poll.count_labels if has_all or key not in (BLANK, NULL) or key in box.total_counts)
+
+
+def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str, str]:
+    """Return the (text, tone) showing whether totals add up, e.g. « reste 7 voix »."""
+    counts = box.counts.get(college, Counter())
+    if box.poll.seats is not None:
+        text = ngettext("{count} ballot", "{count} ballots", counts.get(BALLOT_COUNT_KEY, votes))
+        return text, "" if not counts else "bad" if find_totals_mismatch(box.poll, counts, votes) else "ok"
+    rest = votes - VoteTally.from_json(counts).total
+    if rest < 0:
+        return ngettext("{count} vote too many", "{count} votes too many", -rest), "bad"
+    if rest:
+        return ngettext("{count} vote left", "{count} votes left", rest), "warn" if counts else ""
+    if not votes:
+        return "", ""
+    return _("{at} of {count}", at=votes, count=votes), "warn" if find_totals_mismatch(
+        box.poll, counts, votes
+    ) else "ok"

@@ -1,0 +1,379 @@
+"""Review a vote import: the file's lines, the prompts about them and the provisional results."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from PySide6.QtCore import Signal
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.evoting.ui import vote_import_text as evoting_text
+from secretariat.features.evoting.ui.import_banner import VoteImportBanner
+from secretariat.features.evoting.ui.import_preview_cards import EvotingQuorumCard, MinutesCard, ResultCard
+from secretariat.features.evoting.ui.totals_form import VoteTotalsCard
+from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
+from secretariat.features.evoting.ui.vote_file_mapping_table import BallotLinesTable
+from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPromptBar, VoterPromptBar
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+    SET_ASIDE,
+    UNRESOLVED_BALLOT_STATUSES,
+    BallotLine,
+    BallotStatus,
+    find_same_voter_line_ids,
+)
+from secretariat.features.meetings.voting.rules.evoting.column_detection import build_column_key
+from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportContext
+from secretariat.features.meetings.voting.rules.evoting.import_preview import (
+    VoteImportBlocker,
+    VoteImportOptions,
+    VoteImportPreview,
+    build_tie_key,
+    classify_vote_file,
+    is_result_mapping_key,
+    preview_vote_import,
+)
+from secretariat.formats.table_types import VoteFile
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    button,
+    column,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+
+class VoteImportView(EvotingSplitView):
+    """Hold the vote files and the user's options, and emit ``changed`` when the ``preview`` changes."""
+
+    changed = Signal()
+    file_requested = Signal()
+    cards_requested = Signal(bool)
+    ready = Signal()
+
+    def __init__(self, current_poll_key: str) -> None:
+        super().__init__()
+        self.files: tuple[VoteFile, ...] = ()
+        self.answers = VoteImportOptions(in_hand=current_poll_key)
+        self.import_context: VoteImportContext | None = None
+        self.preview: VoteImportPreview | None = None
+        self._shows_unread = False
+        self.name, self.about = ElidedLabel("", "strong"), ElidedLabel("", "small")
+        self.channel = with_accessible_name(
+            ComboField([(channel, _(channel.label)) for channel in ADVANCE_CHANNELS]),
+            _("Votes cast in advance"),
+            min_width=180,
+        )
+        self.filter = with_accessible_name(ComboField(), _("Lines shown"), min_width=150)
+        self.unread = button("", "link", icon="columns", compact=True, on=self._toggle_unread)
+        self.other = button(_("Another file"), icon="upload", compact=True, on=self.file_requested.emit)
+        self.chips = ChipBar(wraps=True)
+        for key, (title, _statuses) in evoting_text.FILTERS.items():
+            self.chips.add_state(key, _(title))
+        self.note, self.lines, self.bar, self.prompt_bar = (
+            VoteImportBanner(),
+            BallotLinesTable(),
+            VoterPromptBar(),
+            MappingPromptBar(),
+        )
+        self._no_names = make_centred_panel(EmptyState("lock", _("This file gives totals, and no name")))
+        self.head = row(
+            IconTile("table", "ok"),
+            (column(self.name, self.about, spacing=0), 1),
+            self.channel,
+            self.filter,
+            self.unread,
+            self.other,
+            spacing=10,
+        )
+        self.work.add(wrap_layout(self.head), self.chips, self.note, (self.lines, 1), (self._no_names, 1))
+        self.work.add(self.prompt_bar, self.bar)
+        self.totals, self.result, self.quorum, self.minutes = (
+            VoteTotalsCard(),
+            ResultCard(),
+            EvotingQuorumCard(),
+            MinutesCard(),
+        )
+        self._result_file_card = CardPanel(
+            _("File of results"), link=_("Choose…"), on_link=self.file_requested.emit, spacing=4
+        )
+        self._result_file_label = label("", "small", wrap=True)
+        self._result_file_card.add(self._result_file_label)
+        self.voter_list_note = ResultStrip()
+        self.cards.add(
+            self.voter_list_note, self._result_file_card, self.totals, self.result, self.quorum, self.minutes, None
+        )
+        self._connect()
+
+    def _connect(self) -> None:
+        table = self.lines.table
+        self.channel.activated.connect(lambda _index: self.update_options(counted_as=VoteChannel(self.channel.value())))
+        self.filter.activated.connect(lambda _index: self.chips.choose(self.filter.value()))
+        self.chips.chosen.connect(self._apply_filter)
+        self.note.options_chosen.connect(lambda options: self.update_options(**options))
+        self.lines.column_mapped.connect(lambda index, meaning: self._add_mappings({build_column_key(index): meaning}))
+        self.prompt_bar.answered.connect(self._add_mappings)
+        for answered in (self.note.options_chosen, self.prompt_bar.answered):
+            answered.connect(lambda _options: self.take_focus())
+        table.current_changed.connect(lambda _line: self._update_line_prompt())
+        table.activated_row.connect(
+            lambda line: self._confirm_line() if line.status in UNRESOLVED_BALLOT_STATUSES else None
+        )
+        table.remove_requested.connect(lambda _lines: self._assign_voter(SET_ASIDE))
+        table.voter_search_requested.connect(self._open_voter_picker)
+        self.bar.agreed.connect(self._confirm_line)
+        self.bar.voter_chosen.connect(self._assign_voter)
+        self.bar.set_aside.connect(partial(self._assign_voter, SET_ASIDE))
+        self.bar.all_set_aside.connect(self._set_all_aside)
+        self.bar.picker_closed.connect(table.setFocus)
+        self.totals.totals_edited.connect(
+            lambda key, counts: self.update_options(totals={**self.answers.totals, key: counts})
+        )
+        self.totals.ended.connect(self.ready)
+        self.totals.field_focused.connect(self.scroller.ensureWidgetVisible)
+
+    # Display
+
+    def show_context(self, import_context: VoteImportContext) -> None:
+        """Refresh the import preview with the meeting's current polls and voters."""
+        self.import_context = import_context
+        channels = get_allowed_advance_channels(import_context.live_meeting.statutes)
+        self.channel.setVisible(len(channels) > 1)
+        self.bar.set_finder(VoterSearchIndex(import_context.live_meeting.electors, import_context.live_meeting.codes))
+        self.update_options(counted_as=channels[0] if len(channels) == 1 else self.answers.counted_as)
+
+    def add_files(self, files: Sequence[VoteFile]) -> None:
+        """Add vote files, replacing those of the same kind and the options chosen for them.
+
+        A file of individual ballots is always replaced, never combined with later files.
+        """
+        kinds = {classify_vote_file(file) for file in files}
+        has_votes = self.preview is not None and not self.preview.needs_totals
+        self.files = (*(file for file in self.files if classify_vote_file(file) not in kinds and not has_votes), *files)
+        if "people" in kinds or has_votes:
+            meanings = {key: meaning for key, meaning in self.answers.meanings.items() if not key.startswith("column")}
+            self.answers = replace(self.answers, people={}, meanings=meanings, is_confirmed=False, replaces=False)
+            self._shows_unread = False
+        if "totals" in kinds:
+            meanings = {
+                key: meaning for key, meaning in self.answers.meanings.items() if not is_result_mapping_key(key)
+            }
+            self.answers = replace(self.answers, totals={}, meanings=meanings)
+        self.update_options()
+
+    def update_options(self, **changes: object) -> None:
+        """Change fields of the import options, then recompute and show the preview."""
+        self.answers = replace(self.answers, **changes)  # type: ignore[arg-type]
+        if self.import_context is not None and self.files:
+            self.preview = preview_vote_import(self.import_context, self.files, self.answers)
+            self._show_preview(self.preview, self.import_context)
+        self.changed.emit()
+
+    def _show_preview(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
+        file = preview.table or preview.result or self.files[-1]
+        self.name.setText(file.name)
+        self.about.setText(evoting_text.format_file_summary(file, preview))
+        self.lines.setVisible(preview.table is not None)
+        self._no_names.setVisible(preview.table is None)
+        self._show_lines(preview, import_context)
+        self.note.show_preview(preview, import_context, self.answers)
+        self.prompt_bar.setVisible(bool(preview.prompts))
+        if preview.prompts:
+            self.prompt_bar.show_prompts(preview.prompts, _format_prompts_heading(preview, self.files))
+        self._update_line_prompt()
+        for card in (self.totals, self._result_file_card):
+            card.setVisible(preview.needs_totals)
+        if preview.needs_totals:
+            self.totals.show_preview(preview, import_context, frozenset(self.answers.totals))
+            self._result_file_label.setText(
+                preview.result.name if preview.result else _("Drop it here: the totals fill in.")
+            )
+        has_totals = preview.blocker is None and any(box.total_counts for box in preview.boxes)
+        self.result.setVisible(has_totals or bool(preview.barred) or not preview.needs_totals)
+        self.result.show_preview(preview)
+        self.quorum.show_preview(preview, import_context)
+        self.minutes.show_preview(preview, import_context, self.answers.counted_as)
+
+    def _show_lines(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
+        unread = [index for index, meaning in enumerate(preview.columns.meanings) if not meaning]
+        mapped_keys = {*self.answers.meanings, *(ask.key for ask in preview.prompts)}
+        shows_all = self._shows_unread or preview.blocker is VoteImportBlocker.COLUMNS
+        visible_unread = [index for index in unread if shows_all or build_column_key(index) in mapped_keys]
+        count = len(unread) - len(visible_unread)
+        text = ngettext("{count} column not read", "{count} columns not read", count)
+        self.unread.setText(_("Hide the columns not read") if self._shows_unread else text)
+        self.unread.setVisible(bool(count) or self._shows_unread)
+        status_counts = Counter(line.status for line in preview.lines)
+        counts = {
+            key: sum(status_counts[status] for status in statuses)
+            for key, (_title, statuses) in evoting_text.FILTERS.items()
+        }
+        self.chips.set_counts(counts)
+        for key, lines in counts.items():
+            self.chips.chip(key).setVisible(bool(lines))
+        self.filter.set_options([(key, self.chips.chip(key).accessibleName()) for key in counts if counts[key]])
+        if not counts[self.chips.current()]:
+            self.chips.choose("all")
+        self._update_filter_visibility()
+        if preview.table is not None:
+            self.lines.show_preview(preview, import_context, visible_unread)
+
+    def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
+        """Lay out the two panes, then show or hide the filters to match."""
+        super().arrange(is_narrow=is_narrow, shows_cards=shows_cards)
+        if hasattr(self, "chips"):
+            self._update_filter_visibility()
+
+    def _update_filter_visibility(self) -> None:
+        has_filters = self.preview is not None and self.preview.table is not None and not self.preview.needs_totals
+        self.chips.setVisible(has_filters and not self.is_narrow)
+        self.filter.setVisible(has_filters and self.is_narrow)
+        # A narrow window shows the totals without the list's banner, so its note is repeated here.
+        is_list = self.is_narrow and self.preview is not None and self.preview.table is not None and not has_filters
+        self.voter_list_note.set_result("info", _("This list says who voted, not how") if is_list else "")
+
+    def _apply_filter(self, key: str) -> None:
+        self.filter.set_value(key)
+        statuses = evoting_text.FILTERS[key][1]
+        self.lines.model.set_filter("standing", None if key == "all" else lambda line: line.status in statuses)
+
+    def _toggle_unread(self) -> None:
+        self._shows_unread = not self._shows_unread
+        self.update_options()
+
+    def _add_mappings(self, meanings: Mapping[str, str]) -> None:
+        self.update_options(meanings={**self.answers.meanings, **meanings})
+
+    def take_focus(self) -> None:
+        """Focus the first widget that needs the user's input, else the table of lines."""
+        preview = self.preview
+        if preview is None:
+            return
+        is_typing = (
+            preview.needs_totals
+            and not preview.unresolved_lines
+            and (
+                preview.blocker is VoteImportBlocker.TOTALS
+                or (preview.blocker is None and not any(box.total_counts for box in preview.boxes))
+            )
+        )
+        self.cards_requested.emit(is_typing and bool(self.totals.fields))
+        if preview.blocker is VoteImportBlocker.COLUMNS and self.lines.combos:
+            self.lines.combos[0].setFocus()
+        elif preview.prompts:
+            self.prompt_bar.take_focus()
+        elif self.note.has_question:
+            self.note.action.setFocus()
+        elif preview.unresolved_lines:
+            first = min(preview.unresolved_lines, key=lambda line: line.status)
+            if not self.lines.table.select_id(first.id):
+                self.chips.choose("all")
+                self.lines.table.select_id(first.id)
+            self.lines.table.setFocus()
+        elif is_typing and self.totals.fields:
+            self.totals.take_focus()
+        elif preview.table is not None:
+            self.lines.table.setFocus()  # Not the button: one Enter too many must not record the votes.
+        else:
+            self.ready.emit()
+
+    # Selected line
+
+    def _get_current_line(self) -> BallotLine | None:
+        line: BallotLine | None = self.lines.table.current_row() if self.preview and self.preview.table else None
+        return line
+
+    def _update_line_prompt(self) -> None:
+        line, preview = self._get_current_line(), self.preview
+        if (
+            line is None
+            or preview is None
+            or self.import_context is None
+            or preview.prompts
+            or preview.blocker is VoteImportBlocker.COLUMNS
+        ):
+            self.bar.hide()
+            return
+        text, detail, verb = evoting_text.build_line_prompt(line, preview, self.import_context)
+        is_set_aside = self.answers.people.get(line.id) == SET_ASIDE
+        verb = _("Take it back") if is_set_aside else verb
+        self.bar.show_prompt(
+            text,
+            detail,
+            verb,
+            is_waiting=line.status in UNRESOLVED_BALLOT_STATUSES,
+            unresolved_count=len(preview.unresolved_lines),
+        )
+        self.bar.setVisible(line.status not in (BallotStatus.COUNTED, BallotStatus.ABSENT))
+
+    def _open_voter_picker(self) -> None:
+        if self._get_current_line() is not None and self.preview is not None and not self.preview.prompts:
+            self.bar.open_voter_picker()
+
+    def _confirm_line(self) -> None:
+        """Apply the suggested action to the selected line.
+
+        Enter triggers this only on unresolved lines, so an extra press changes nothing.
+        """
+        line, preview = self._get_current_line(), self.preview
+        if line is None or preview is None:
+            return
+        if preview.prompts:
+            self.prompt_bar.take_focus()
+        elif self.answers.people.get(line.id) == SET_ASIDE:
+            self.update_options(
+                people={line_id: party_id for line_id, party_id in self.answers.people.items() if line_id != line.id}
+            )
+        elif line.status is BallotStatus.REPLACED:
+            voter_line_ids = (
+                other.id for other in preview.lines if (other.party_id, other.topic) == (line.party_id, line.topic)
+            )
+            self.update_options(
+                people={
+                    **self.answers.people,
+                    **{line_id: SET_ASIDE for line_id in voter_line_ids if line_id != line.id},
+                }
+            )
+        elif line.status in UNRESOLVED_BALLOT_STATUSES and (party_id := line.party_id or line.likely_party_id):
+            self._assign_voter(party_id)
+        elif line.status is BallotStatus.UNKNOWN:
+            self.bar.open_voter_picker()
+
+    def _assign_voter(self, party_id: int) -> None:
+        line, preview = self._get_current_line(), self.preview
+        if line is not None and preview is not None:
+            was_waiting = line.status in UNRESOLVED_BALLOT_STATUSES
+            same = find_same_voter_line_ids(preview.lines, line) if was_waiting else [line.id]
+            self.update_options(people={**self.answers.people, **dict.fromkeys(same, party_id)})
+            if was_waiting:
+                self.take_focus()
+
+    def _set_all_aside(self) -> None:
+        if self.preview is not None:
+            self.update_options(
+                people={**self.answers.people, **{line.id: SET_ASIDE for line in self.preview.unresolved_lines}}
+            )
+            self.take_focus()
+
+
+def _format_prompts_heading(preview: VoteImportPreview, files: Sequence[VoteFile]) -> str:
+    first = preview.prompts[0].key
+    if first.startswith(build_tie_key(None)):
+        return _("There is a tie: how is it broken?")
+    if preview.result is not None and preview.result.results and not any(file.questions for file in files):
+        if first.startswith("topic"):
+            return _("Which vote is each question about? Check in the tool, or drop election.json too.")
+        return _("The result does not name its answers: check them against the tool, or drop election.json too.")
+    return _("What do these words mean?") if first.startswith("word") else _("Which vote is this about?")

@@ -1,0 +1,267 @@
+"""Show the voters, weights and questions to give to an e-voting tool."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date_and_time
+from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
+from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.voting.rules.evoting.import_context import VOTE_OVER_REASON, VoteImportContext
+from secretariat.features.meetings.voting.rules.evoting.voter_list_export import (
+    InvitedVoter,
+    VoterStatus,
+    VotingTool,
+    build_invited_voters,
+    build_voters_table,
+    format_poll_questions,
+    format_voter_list,
+    get_voter_login,
+)
+from secretariat.ui.icons import set_icon
+from secretariat.ui.widgets.basic_controls import Pill, ThemedIcon, button, column, label, row, wrap_layout
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import CardPanel, wrap_in_card
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_BY_EMAIL = N_("Each voter is recognised by the e-mail address.")
+_TOOL_HELP = {
+    VotingTool.BELENIOS: (
+        N_("secret and verifiable"),
+        N_("On the page of the voters: one line for each person, with their number of votes."),
+        N_("The list of those who voted, the result and election.json: members are recognised by their numbers."),
+    ),
+    VotingTool.BALOTILO: (
+        N_("secret, by e-mail"),
+        N_("Name, address, votes. Balotilo does not publish its format: try it, and check the votes of each."),
+        N_("The list of those who voted; the totals are then typed."),
+    ),
+    VotingTool.LIMESURVEY: (
+        N_("survey with codes"),
+        N_("Import the file among the participants, after adding one attribute: it holds the votes."),
+        N_("Export the responses with their access codes: each voter is recognised by the code."),
+    ),
+    VotingTool.FORM: (
+        N_("Google or Microsoft"),
+        N_("Paste the addresses as blind copies of your invitation, and have the form collect them."),
+        _BY_EMAIL,
+    ),
+    VotingTool.TABLE: (N_("Excel table"), N_("Every column, for the tool to take those it wants."), _BY_EMAIL),
+}
+"""By tool: its description, how to give it the voters, and which files it returns."""
+_FILTERS: dict[str, tuple[str, Callable[[InvitedVoter], bool]]] = {
+    "listed": (N_("In the voters’ file"), lambda voter: voter.status is VoterStatus.LISTED),
+    "holders": (N_("With proxies"), lambda voter: bool(voter.givers)),
+    "represented": (N_("Represented voters"), lambda voter: voter.status is VoterStatus.REPRESENTED),
+    "unreached": (N_("Without e-mail"), lambda voter: voter.status is VoterStatus.UNREACHED),
+}
+
+
+class _ToolCard(QPushButton):
+    """Show a button sized to its two lines of text."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("kind", "card")
+        self.setProperty("filled", True)
+        self.setAutoDefault(False)
+
+    def sizeHint(self) -> QSize:
+        layout = self.layout()
+        return layout.sizeHint() if layout is not None else super().sizeHint()
+
+
+class VoterExportView(EvotingSplitView):
+    """Show the voter list and the instructions for the selected ``tool``."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.tool = VotingTool.BELENIOS
+        self._import_context: VoteImportContext | None = None
+        self._rows: tuple[InvitedVoter, ...] = ()
+        self._group = QButtonGroup(self)
+        self.tools = {tool: self._build_tool_button(tool) for tool in VotingTool}
+        self.chips, self.count = ChipBar(), ElidedLabel("", "small")
+        self.count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        for key, (title, _test) in _FILTERS.items():
+            self.chips.add_state(key, _(title))
+        self.model = RowTableModel(self._build_columns())
+        self.table = RowTableView(self.model, row_height=32, name=_("Electors"))
+        self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        self.chips.chosen.connect(lambda key: self.model.set_filter("place", _FILTERS[key][1]))
+        self.chips.choose("listed")
+        self.unreached = ResultStrip()
+        self.see = button(_("See them"), "link", compact=True, on=partial(self.chips.choose, "unreached"))
+        self.unreached.add_action(self.see)
+        tools = row(*((tool_button, 1) for tool_button in self.tools.values()))
+        self.work.add(tools, row(self.chips, (self.count, 1)), (wrap_in_card(self.table), 1), self.unreached)
+        self.title = label("", "sub")
+        self._step_labels = [label("", "small", wrap=True) for _step in range(3)]
+        self.copy_voters = button("", icon="people", compact=True, on=self._copy_voters)
+        self.copy_questions = button("", icon="list", compact=True, on=self._copy_questions)
+        steps = CardPanel(margins=(16, 12))
+        steps.add(
+            self.title,
+            self._build_step(0, _("Give it the voters"), self.copy_voters),
+            self._build_step(1, _("Paste the questions"), self.copy_questions),
+            self._build_step(2, _("Drop the results here")),
+        )
+        self.proxies = label("", "small", wrap=True)
+        self._proxies = CardPanel(_("Proxies counted"), margins=(16, 12), spacing=6)
+        self._proxies.add(self.proxies)
+        self.cards.add(steps, self._proxies, None)
+        self.tools[self.tool].setChecked(True)
+
+    def _build_tool_button(self, tool: VotingTool) -> QPushButton:
+        card = _ToolCard()
+        card.setCheckable(True)
+        card.setAccessibleName(_(tool.label))
+        texts = ElidedLabel(_(tool.label), "strong"), ElidedLabel(_(_TOOL_HELP[tool][0]), "small")
+        tick = ThemedIcon("check", "accent_text", parent=card)
+        tick.hide()
+        for widget in (*texts, tick):
+            widget.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        card.setLayout(column(row((texts[0], 1), tick, 4, spacing=0), texts[1], spacing=0, margins=(12, 8, 6, 8)))
+        card.toggled.connect(tick.setVisible)
+        card.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        card.toggled.connect(partial(self._on_tool_toggled, tool))
+        self._group.addButton(card)
+        return card
+
+    def _build_step(self, index: int, title: str, action: QPushButton | None = None) -> QWidget:
+        more = [row(action, None)] if action is not None else []
+        texts = column(label(title, "medium"), self._step_labels[index], *more, spacing=3)
+        return wrap_layout(row((Pill(str(index + 1)), Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
+
+    def _build_columns(self) -> tuple[TableColumn, ...]:
+        return (
+            TableColumn(key="name", title=lambda: _("Elector"), kind="strong", width=190, stretch=2),
+            TableColumn(
+                key="email", title=lambda: _("Address"), text=lambda voter: voter.contact.email, width=220, stretch=2
+            ),
+            TableColumn(
+                key="login", title=lambda: _("Login"), text=lambda voter: get_voter_login(self.tool, voter), width=96
+            ),
+            TableColumn(
+                key="weight",
+                title=lambda: _("Weight"),
+                text=lambda voter: str(voter.weight),
+                kind="number",
+                width=64,
+                value=lambda voter: voter.weight,
+            ),
+            TableColumn(
+                key="givers",
+                title=lambda: _("Proxies held"),
+                kind="muted",
+                width=200,
+                stretch=3,
+                text=lambda voter: _("Proxy to {name}", name=voter.holder) if voter.holder else ", ".join(voter.givers),
+            ),
+        )
+
+    def show_context(self, import_context: VoteImportContext) -> None:
+        """Show the meeting's current voters and proxies."""
+        self._import_context, self._rows = import_context, build_invited_voters(import_context)
+        self.model.replace(self._rows)
+        counts = {key: sum(map(test, self._rows)) for key, (_title, test) in _FILTERS.items()}
+        self.chips.set_counts(counts)
+        votes = format_vote_count(sum(voter.weight for voter in self._rows if voter.status is VoterStatus.LISTED))
+        people = ngettext("{count} elector", "{count} electors", counts["listed"])
+        self.count.setText(_("{people}, {votes}", people=people, votes=votes))
+        count = counts["unreached"]
+        message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
+        may_give = import_context.live_meeting.statutes.proxies_allowed
+        detail = _("They may give a proxy, or vote in the sitting.") if may_give else _("They vote in the sitting.")
+        self.unreached.set_result("warn", message if count else "", detail)
+        self._proxies.setVisible(may_give)
+        self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))
+        self._update_instructions()
+
+    def _on_tool_toggled(self, tool: VotingTool, is_on: bool) -> None:
+        if is_on:
+            self.tool = tool
+            self.table.viewport().update()
+            self._update_instructions()
+
+    def _update_instructions(self) -> None:
+        polls = self._import_context.open_polls if self._import_context is not None else ()
+        is_named = self.tool not in (VotingTool.FORM, VotingTool.TABLE)
+        self.title.setText(_("In {tool}", tool=_(self.tool.label)) if is_named else _("In your tool"))
+        _about, export_help, import_help = _TOOL_HELP[self.tool]
+        questions_help = _(
+            "Keep their titles and their answers as they are: they are known by them when they come back."
+        )
+        if self.tool is VotingTool.FORM and any(poll.is_secret for poll in polls):
+            questions_help += " " + _("A form shows its owner who voted what: it is no secret ballot.")
+        questions_help = questions_help if polls else _("No vote of this meeting waits for votes.")
+        texts = (
+            _(export_help),
+            " ".join((questions_help, *_describe_excluded_polls(self._import_context))),
+            _(import_help),
+        )
+        for step_label, text in zip(self._step_labels, texts, strict=True):
+            step_label.setText(text)
+        count = len(build_voters_table(self.tool, self._rows)[1])
+        self.copy_voters.setText(ngettext("Copy the line", "Copy the {count} lines", count))
+        self.copy_questions.setText(ngettext("Copy the question", "Copy the {count} questions", len(polls)))
+        for copy_button, icon, has_some in ((self.copy_voters, "people", count), (self.copy_questions, "list", polls)):
+            set_icon(copy_button, icon)
+            copy_button.setVisible(bool(has_some))
+
+    def _copy_voters(self) -> None:
+        self._copy(self.copy_voters, format_voter_list(self.tool, self._rows))
+
+    def _copy_questions(self) -> None:
+        self._copy(
+            self.copy_questions,
+            format_poll_questions(self._import_context.open_polls if self._import_context is not None else ()),
+        )
+
+    def _copy(self, pressed: QPushButton, text: str) -> None:
+        QGuiApplication.clipboard().setText(text)
+        self._update_instructions()
+        pressed.setText(_("Copied: paste with Ctrl+V"))
+        set_icon(pressed, "check")
+
+
+def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterator[str]:
+    """Yield a sentence per reason for which upcoming polls are left out of the questions."""
+    polls = (
+        [poll for poll in import_context.polls if poll.blocked_reason not in ("", VOTE_OVER_REASON)]
+        if import_context is not None
+        else []
+    )
+    for reason in dict.fromkeys(poll.blocked_reason for poll in polls):
+        titles = [poll.title for poll in polls if poll.blocked_reason == reason]
+        yield ngettext(
+            "“{title}” is not among them: {reason}.",
+            "{count} votes are not among them: {reason}.",
+            len(titles),
+            title=titles[0],
+            reason=_(reason),
+        )
+
+
+def _format_proxies_note(import_context: VoteImportContext, count: int) -> str:
+    message = ngettext("{count} proxy is in the weights.", "{count} proxies are in the weights.", count)
+    message = message if count else _("No proxy is in the weights.")
+    due_at = import_context.live_meeting.proxies_due_at
+    if due_at is None:
+        return message + " " + _("After one more, give the tool the voters again.")
+    at = due_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone))
+    when = format_date_and_time(at.date(), at.time())
+    if due_at < import_context.live_meeting.now:
+        return message + " " + _("They were taken until {when}: a later one no longer changes the file.", when=when)
+    return message + " " + _("They are taken until {when}: after one more, give the tool the voters again.", when=when)

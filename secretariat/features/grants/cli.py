@@ -1,0 +1,336 @@
+"""Define the grant commands: subsidies, with show, deadlines, add, step, expense, keep, dossier."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import echo, echo_json, echo_table
+from secretariat.core.errors import DuplicatePaymentError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.grants.rules import DOSSIER_STEPS, PAYMENT_STEPS, AidType, ExpenseCategory, GrantStepKind
+from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+
+if TYPE_CHECKING:
+    from secretariat.features.grants.rows import GrantRow
+
+
+def add_commands(commands: Any) -> None:
+    """Register ``subsidies`` and its subcommands."""
+    list_parser = add_command(commands, "subsidies", list_grants, _("subsidies and where each stands"), has_json=True)
+    subcommands = list_parser.add_subparsers(dest="action")
+    add_command(subcommands, "deadlines", list_deadlines, _("what is late or due within 60 days"), has_json=True)
+    add_parser = add_command(subcommands, "add", add_grant, _("begin a request"), has_json=True)
+    for name in ("funder", "name", "amount"):
+        add_parser.add_argument(name, metavar="ACTION" if name == "name" else name.upper())
+    add_parser.add_argument("year", type=parse_year_argument, metavar="YEAR")
+    add_parser.add_argument("--until", type=parse_year_argument, metavar="YEAR")
+    add_parser.add_argument("--kind", choices=[*map(str, AidType)], default="money")
+    parsers = [
+        add_command(subcommands, name, run, help_text, has_json=True)
+        for name, run, help_text in (
+            ("show", show_grant, _("one subsidy: costs, what is asked twice, papers")),
+            ("step", record_grant_step, _("date a step, or note a payment")),
+            ("expense", save_grant_expense, _("add or change an expense, with its shares")),
+            ("keep", attach_grant_files, _("keep files with a subsidy")),
+            ("dossier", export_grant_dossier, _("write the dossier as a ZIP or one PDF")),
+        )
+    ]
+    for parser in parsers:
+        parser.add_argument("id", type=parse_positive_int, metavar="N")
+    _show_parser, step_parser, expense_parser, keep_parser, dossier_parser = parsers
+    step_parser.add_argument("kind", choices=[*map(str, GrantStepKind)])
+    for name, metavar in (("on", "DATE"), ("due", "DATE"), ("amount", "AMOUNT"), ("refused", "TEXT"), ("ref", "TEXT")):
+        step_parser.add_argument(f"--{name}", default="", metavar=metavar)
+    step_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
+    step_parser.add_argument("--cap", type=parse_positive_int, metavar="PERCENT")
+    expense_parser.add_argument("label", metavar="TEXT")
+    expense_parser.add_argument("nature", choices=[*map(str, ExpenseCategory)])
+    expense_parser.add_argument("shares", nargs="+", metavar="ACTION=PERCENT")
+    for name in ("--paid", "--planned"):
+        expense_parser.add_argument(name, default="", metavar="AMOUNT")
+    expense_parser.add_argument("--year", type=parse_year_argument)
+    keep_parser.add_argument(
+        "paper", choices=[str(kind) for kind in GrantDocumentKind if kind is not GrantDocumentKind.DOSSIER]
+    )
+    keep_parser.add_argument("files", nargs="+", type=Path, metavar="FILE")
+    dossier_parser.add_argument("target", metavar="FILE")
+    for parser in (keep_parser, dossier_parser):
+        parser.add_argument("--step", choices=[*map(str, DOSSIER_STEPS)])
+
+
+def _serialize_grant(row: GrantRow) -> dict[str, Any]:
+    keys = "id title funder action aid year_from year_to asked granted received awaited standing current report_due_on"
+    return {key: getattr(row, key) for key in keys.split()} | {"currency": row.currency.code}
+
+
+def list_grants(context: CommandContext, arguments: Any) -> None:
+    """Print the grants with their status, and the totals of each year."""
+    from secretariat.features.grants import text as grants_text
+
+    overview = context.app.grants.overview()
+    if arguments.json:
+        echo_json({"subsidies": [_serialize_grant(row) for row in overview.rows], "years": overview.totals})
+    elif not overview.rows:
+        echo(_("No subsidy yet"))
+    else:
+        echo_table(
+            (_("No."), _("Title"), _("Funder"), _("Amount"), _("State")),
+            [
+                (
+                    row.id,
+                    row.title,
+                    row.funder,
+                    grants_text.format_grant_amount(row.amount, row.currency),
+                    grants_text.format_grant_status(row)[0],
+                )
+                for row in overview.rows
+            ],
+        )
+        for year in overview.totals:
+            echo(" · ".join(grants_text.format_year_total(year, overview.currency)))
+
+
+def list_deadlines(context: CommandContext, arguments: Any) -> None:
+    """Print the grant deadlines that are overdue or fall within 60 days."""
+    from secretariat.features.grants.text import format_deadline_task
+
+    rows = context.app.grants.deadlines()
+    if arguments.json:
+        echo_json(
+            [
+                {
+                    "id": deadline.grant.id,
+                    "title": deadline.grant.title,
+                    "step": deadline.kind,
+                    "due_on": deadline.due_on,
+                }
+                for deadline in rows
+            ]
+        )
+    else:
+        echo_table(
+            (_("No."), _("By when"), _("Task")),
+            [
+                (deadline.grant.id, format_short_date(deadline.due_on), format_deadline_task(deadline))
+                for deadline in rows
+            ],
+        )
+
+
+def show_grant(context: CommandContext, arguments: Any) -> None:
+    """Print a grant with its expenses, warnings and required documents."""
+    from secretariat.features.grants import text as grants_text
+    from secretariat.features.grants.text.dossier_checklist import format_document_readiness
+
+    grant_dossier = context.app.grants.dossier(arguments.id)
+    detail, row = grant_dossier.detail, grant_dossier.detail.row
+    if arguments.json:
+        echo_json(
+            _serialize_grant(row)
+            | {
+                "steps": row.steps,
+                "costs": detail.costs,
+                "kept": detail.actual_cost,
+                "planned": detail.planned,
+                "asked_twice": detail.claimed_twice,
+                "over_ceiling": detail.over_ceiling,
+                "papers": [
+                    {"paper": requirement.kind, "state": requirement.readiness, "lacks": requirement.lacks}
+                    for requirement in grant_dossier.required_documents
+                ],
+            }
+        )
+        return
+    echo(f"{row.title} · {grants_text.format_grant_subtitle(row)} · {grants_text.format_grant_status(row)[0]}")
+    echo_table(
+        (_("Expense"), _("Paid in all"), "%", _("Kept here"), _("Forecast")),
+        [
+            (
+                cost.label,
+                grants_text.format_grant_amount(cost.paid, row.currency),
+                cost.own.percent,
+                *(
+                    grants_text.format_grant_amount(amount, row.currency)
+                    for amount in (cost.own.kept, cost.own.planned)
+                ),
+            )
+            for cost in detail.costs
+        ],
+    )
+    for caution in grants_text.iter_grant_warnings(detail):
+        echo("\n".join(filter(None, caution[1:])))
+    for requirement in grant_dossier.required_documents:
+        echo(f"{requirement.title} · {format_document_readiness(requirement)}")
+
+
+def _parse_optional_amount(context: CommandContext, text: str) -> Decimal | None:
+    from secretariat.core.money import get_currency, parse_amount
+
+    return parse_amount(text, get_currency(context.app.association.detail().currency)) if text else None
+
+
+def _echo_result(context: CommandContext, arguments: Any, id_: int) -> None:
+    if arguments.json:
+        echo_json({"id": id_})
+    else:
+        echo(context.app.history(limit=1)[0].label)
+
+
+def add_grant(context: CommandContext, arguments: Any) -> None:
+    """Create a grant application."""
+    from secretariat.features.grants.commands import SaveGrant
+
+    _echo_result(
+        context,
+        arguments,
+        context.app.grants.save_grant(
+            SaveGrant(
+                funder=arguments.funder,
+                action=arguments.name,
+                asked=_parse_optional_amount(context, arguments.amount) or Decimal(0),
+                year_from=arguments.year,
+                year_to=arguments.until,
+                aid=arguments.kind,
+            )
+        ),
+    )
+
+
+def record_grant_step(context: CommandContext, arguments: Any) -> None:
+    """Record the dates of a grant's step, or its decision, agreement or payment.
+
+    Omitted options keep their values. A received advance is matched with an expected one if possible.
+    """
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.features.grants.commands import (
+        RecordGrantAgreement,
+        RecordGrantDecision,
+        SaveGrantInstalment,
+        SetGrantStepDates,
+    )
+
+    service, kind, amount = (
+        context.app.grants,
+        GrantStepKind(arguments.kind),
+        _parse_optional_amount(context, arguments.amount),
+    )
+    row = service.detail(arguments.id).row
+    existing = row.step(kind)
+
+    def parse_optional_date(text: str, tense: DateTense, default: date | None) -> date | None:
+        return parse_date(text, tense, row.today) if text else default
+
+    if kind is GrantStepKind.ADVANCE:
+        candidates = (
+            advance
+            for advance in row.advances
+            if arguments.on and not advance.done_on and amount in (None, advance.amount)
+        )
+        existing = next(candidates, type(existing)(kind=kind))
+    common_fields: dict[str, Any] = {
+        "subsidy_id": row.id,
+        "due_on": parse_optional_date(arguments.due, DateTense.COMING, existing.due_on),
+        "done_on": parse_optional_date(arguments.on, DateTense.PAST, existing.done_on),
+    }
+    if kind in PAYMENT_STEPS:
+        try:
+            service.save_instalment(
+                SaveGrantInstalment(
+                    **common_fields,
+                    id=existing.id,
+                    version=existing.version,
+                    kind=kind,
+                    amount=amount or existing.amount,
+                    line_id=existing.line_id,
+                    is_another=arguments.again,
+                )
+            )
+        except DuplicatePaymentError as error:
+            raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
+    elif kind is GrantStepKind.DECISION:
+        decision = (amount, arguments.refused) if amount or arguments.refused else (row.granted, row.refusal)
+        service.record_decision(RecordGrantDecision(**common_fields, granted=decision[0], refusal=decision[1]))
+    elif kind is GrantStepKind.CONVENTION:
+        service.record_agreement(
+            RecordGrantAgreement(
+                **common_fields,
+                reference=arguments.ref or row.reference,
+                cap_percent=arguments.cap or row.cap_percent,
+                gap_percent=row.gap_percent,
+                volunteering=row.volunteering,
+            )
+        )
+    else:
+        service.set_step_dates(SetGrantStepDates(**common_fields, kind=kind))
+    _echo_result(context, arguments, row.id)
+
+
+def save_grant_expense(context: CommandContext, arguments: Any) -> None:
+    """Add an expense to a grant, or update the one with the same label and year."""
+    from secretariat.core.text_normalization import name_key
+    from secretariat.features.grants.commands import SaveGrantExpense
+
+    detail = context.app.grants.detail(arguments.id)
+    shares = [share.rpartition("=")[::2] for share in arguments.shares]
+    if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
+        raise UserError(N_("Write each share as “Salon=30”."))
+    year = arguments.year or detail.row.year_from
+    existing = next(
+        (
+            cost
+            for cost in (*detail.costs, *detail.other_costs)
+            if (name_key(cost.label), cost.year) == (name_key(arguments.label), year)
+        ),
+        None,
+    )
+    paid, planned = _parse_optional_amount(context, arguments.paid), _parse_optional_amount(context, arguments.planned)
+    _echo_result(
+        context,
+        arguments,
+        context.app.grants.save_expense(
+            SaveGrantExpense(
+                subsidy_id=detail.row.id,
+                id=existing.id if existing else None,
+                version=existing.version if existing else None,
+                label=arguments.label,
+                nature=arguments.nature,
+                year=year,
+                paid=existing.paid if existing and paid is None else paid,
+                planned=existing.own.planned if existing and planned is None else planned,
+                shares=tuple((name, int(percent)) for name, percent in shares),
+            )
+        ),
+    )
+
+
+def attach_grant_files(context: CommandContext, arguments: Any) -> None:
+    """Attach files to a step of a grant."""
+    service = context.app.grants
+    step_kind = GrantStepKind(arguments.step) if arguments.step else service.detail(arguments.id).row.dossier_step
+    service.attach_files(arguments.id, step_kind, GrantDocumentKind(arguments.paper), arguments.files)
+    _echo_result(context, arguments, arguments.id)
+
+
+def export_grant_dossier(context: CommandContext, arguments: Any) -> None:
+    """Write a grant's dossier as a ZIP or PDF file, and list the documents still to supply."""
+    target = check_document_path(
+        arguments.target, ending=".pdf" if arguments.target.lower().endswith(".pdf") else ".zip"
+    )
+    missing = context.app.grants.save_dossier(
+        arguments.id, target, GrantStepKind(arguments.step) if arguments.step else None
+    )
+    if arguments.json:
+        echo_json({"file": str(target), "to_supply": missing})
+    else:
+        echo("\n".join((_("“{name}” saved", name=target.name), *missing)))

@@ -1,0 +1,207 @@
+"""Define the validated commands for grants.
+
+Each raises ``ValidationError`` on invalid input. ``version`` is the grant's unless noted otherwise.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.features.grants.rules import (
+    DOSSIER_STEPS,
+    GAP_PERCENT,
+    MAX_GRANT_YEARS,
+    PAYMENT_STEPS,
+    AidType,
+    ExpenseCategory,
+    GrantStepKind,
+)
+
+_FIRST_YEAR, _LAST_YEAR = 1990, 2150
+_MAX_NAME_LENGTH, _MAX_ANSWER_LENGTH = 200, 20_000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveGrant:
+    """Create a grant application, or update the one with ``id``. An unknown funder or action is created."""
+
+    id: int | None = None
+    version: int | None = None
+    funder: str
+    action: str
+    asked: Decimal
+    year_from: int
+    year_to: int | None = None
+    aid: AidType = AidType.MONEY
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self, "asked")
+        _check_name(check, "funder", N_("Type who is asked for the money."))
+        _check_name(check, "action", N_("Type the action that the money is for."))
+        check.require("asked", N_("Type the amount that is asked for."))
+        check.parse_choice("aid", AidType)
+        check.check_range("year_from", _FIRST_YEAR, _LAST_YEAR, is_required=True)
+        if self.year_from is not None:
+            check.check_range("year_to", self.year_from, self.year_from + MAX_GRANT_YEARS - 1)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetGrantStepDates:
+    """Set the due date and the sending date of the application or of the financial report."""
+
+    subsidy_id: int
+    version: int | None = None
+    kind: GrantStepKind
+    due_on: date | None = None
+    done_on: date | None = None
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self)
+        _check_step_kind(check, self.kind, DOSSIER_STEPS)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordGrantDecision:
+    """Record the funder's decision (amount granted or reason for refusal), or only its expected date."""
+
+    subsidy_id: int
+    version: int | None = None
+    due_on: date | None = None
+    done_on: date | None = None
+    granted: Decimal | None = None
+    refusal: str = ""
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self, "granted")
+        if self.granted and self.refusal:
+            check.add_error("refusal", N_("Type either an amount granted or the reason of a refusal, not both."))
+        elif self.granted or self.refusal:
+            check.require("done_on", N_("Type the day on which the decision was notified."))
+        elif self.done_on:
+            check.add_error("granted", N_("Type the amount granted, or the reason of the refusal."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordGrantAgreement:
+    """Record a grant agreement: the largest share of the cost funded, and the tolerated budget variance."""
+
+    subsidy_id: int
+    version: int | None = None
+    due_on: date | None = None
+    done_on: date | None = None
+    reference: str = ""
+    cap_percent: int | None = None
+    gap_percent: int = GAP_PERCENT
+    volunteering: Decimal | None = None
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self, "volunteering")
+        check.check_range("cap_percent", 1, 100)
+        check.check_range("gap_percent", 1, 100, is_required=True)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveGrantInstalment:
+    """Save an expected or received grant payment. A linked bank line supplies the date and the amount."""
+
+    subsidy_id: int
+    id: int | None = None
+    version: int | None = None  # of the instalment
+    kind: GrantStepKind = GrantStepKind.ADVANCE
+    amount: Decimal | None = None
+    due_on: date | None = None
+    done_on: date | None = None
+    line_id: int | None = None
+    is_another: bool = False  # confirms that this is not a duplicate of a similar payment
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self, "amount")
+        _check_step_kind(check, self.kind, PAYMENT_STEPS)
+        if self.line_id is None:
+            check.require("amount", N_("Type the amount, or choose its line of the bank."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveGrantExpense:
+    """Save an expense of a grant; ``planned`` is the amount budgeted by the grant's action.
+
+    ``shares`` holds (action name, whole percent) pairs. A total above 100 is saved with a warning (NET-19).
+    """
+
+    subsidy_id: int
+    id: int | None = None
+    version: int | None = None  # of the expense
+    label: str
+    nature: ExpenseCategory
+    year: int
+    paid: Decimal | None = None
+    planned: Decimal | None = None
+    shares: tuple[tuple[str, int], ...]
+
+    def __post_init__(self) -> None:
+        check = _start_validation(self)
+        _check_name(check, "label", N_("Type what the expense is."))
+        check.parse_choice("nature", ExpenseCategory)
+        for field in ("paid", "planned"):
+            if (getattr(self, field) or 0) < 0:
+                check.add_error(field, N_("Type an amount without a minus."))
+        object.__setattr__(self, "shares", tuple((collapse_spaces(name), percent) for name, percent in self.shares))
+        names = [name_key(name) for name, _percent in self.shares]
+        if not all(names) or not all(0 < percent <= 100 for _name, percent in self.shares):
+            check.add_error("shares", N_("Give each action its name, and a share from 1 to 100."))
+        elif len(set(names)) < len(names):
+            check.add_error("shares", N_("An action stands here twice: give it one share."))
+        elif not names:
+            check.add_error("shares", N_("Give a share to one action at least."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveGrantAnswers:
+    """Save texts for the grant forms and the narrative report, by question key. Other answers are kept."""
+
+    subsidy_id: int
+    version: int | None = None
+    answers: Mapping[str, str]
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        object.__setattr__(self, "answers", {key: text.strip() for key, text in self.answers.items()})
+        for key, text in self.answers.items():
+            if len(text) > _MAX_ANSWER_LENGTH:
+                check.add_error(key, N_("This is too long for a form: add it to the dossier as a file."))
+        check.finish()
+
+
+def _start_validation(request: object, *amount_fields: str) -> FieldValidator:
+    check = FieldValidator(request)
+    check.collapse_all_spaces()
+    check.check_years()
+    for field in amount_fields:
+        if (amount := getattr(request, field)) is not None and amount <= 0:
+            check.add_error(field, N_("Type an amount above zero."))
+    return check
+
+
+def _check_name(check: FieldValidator, field: str, missing_message: str) -> None:
+    if not name_key(name := getattr(check.request, field)):
+        check.add_error(field, missing_message)
+    elif len(name) > _MAX_NAME_LENGTH:
+        check.add_error(field, N_("Shorten this name to {most} letters."), most=_MAX_NAME_LENGTH)
+
+
+def _check_step_kind(check: FieldValidator, kind: GrantStepKind, kinds: tuple[GrantStepKind, ...]) -> None:
+    check.parse_choice("kind", GrantStepKind)
+    if kind not in kinds:
+        check.add_error("kind", N_("“{text}” is not one of the choices."), text=str(kind))

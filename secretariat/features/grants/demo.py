@@ -1,0 +1,234 @@
+"""Create the demo grants: last year's to report on, this year's in progress, and one to apply for."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.placeholder_pdf import build_placeholder_pdf
+from secretariat.features.association.rules import Territory
+from secretariat.features.grants.commands import (
+    RecordGrantAgreement,
+    RecordGrantDecision,
+    SaveGrant,
+    SaveGrantAnswers,
+    SaveGrantExpense,
+    SaveGrantInstalment,
+    SetGrantStepDates,
+)
+from secretariat.features.grants.rules import ExpenseCategory, GrantStepKind
+from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
+
+_MAIN, _FAIR, _FIRMS, _GREEN = (
+    "Animation de la filière",
+    "Salon du numérique",
+    "Accompagnement des entreprises",
+    "Numérique responsable",
+)
+# (label, nature, paid, then (percent, budget) for each of the three actions); the rest is head office overhead.
+_EXPENSES = (
+    ("Salaires, 3 postes", ExpenseCategory.STAFF, 168_000, (60, 100_000), (25, 42_000), (15, 25_000)),
+    ("Salles et traiteurs", ExpenseCategory.RENTS, 38_500, (70, 30_000), (30, 11_500), (0, 0)),
+    ("Intervenants", ExpenseCategory.FEES, 24_000, (85, 22_000), (0, 0), (15, 3_500)),
+    ("Communication", ExpenseCategory.FEES, 18_000, (50, 8_500), (40, 7_000), (10, 1_800)),
+    ("Loyer et téléphone", ExpenseCategory.INDIRECT, 27_000, (35, 9_500), (10, 2_700), (20, 5_400)),
+)
+_REPORT = {
+    "reached": "Dirigeants et salariés des entreprises adhérentes, étudiants, élus.",
+    "places": "Toute l’année, sur tout le territoire et en ligne.",
+    "results": "Les rencontres prévues ont été tenues ; un nouveau club d’entraide.",
+}
+_REQUEST = {
+    "aims": "Aider 40 petites entreprises à mesurer puis à réduire l’empreinte de leur informatique en deux ans.",
+    "description": "Un diagnostic d’une journée par entreprise, six ateliers, un guide publié.",
+    "public": "Entreprises de moins de 50 salariés",
+    "volunteers": "100",
+    "staff": "3",
+    "full_time": "100 % + 80 % + 80 % 6 mois",
+    "signer": "Hélène Castan, déléguée générale",
+}
+
+
+def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
+    """Create grants whose steps have fixed dates in the year and are marked done once past.
+
+    In the full demo, each of the three regular funders gives every year.
+    """
+    is_metropole = profile.territory is Territory.METROPOLE
+    region, town, europe = (
+        ("Région Nouvelle-Aquitaine", "Niort Agglo", "Europe, FEDER")
+        if is_metropole
+        else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie")
+    )
+    builder, last_year = _DemoGrantBuilder(services, today, 1 if is_metropole else 60), today.year - 1
+    funders = (region, "État", town)
+    main, fair, firms = builder.create_year(funders, last_year, 100)
+    builder.save_report_answers(main)
+    builder.record_steps(
+        main, last_year, 120_000, 72_000, date(today.year, 6, 30), cap_percent=75, reference=f"{last_year}-118"
+    )
+    sent_on = max(date(today.year, 1, 1), min(date(today.year, 6, 24), today - timedelta(days=7)))
+    builder.record_steps(fair, last_year, 45_000, 45_000, sent_on, reference=f"FNADT-{last_year}-07")
+    builder.record_steps(firms, last_year, 20_000, 20_000, sent_on)
+    builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {last_year}-118")
+    builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {last_year}")
+    renewed_main, elapsed_days = services.grants.renew_grant(main), today.timetuple().tm_yday - 1
+    renewed = [
+        builder.create_application(*request, today.year)
+        for request in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000))
+        if is_full_demo
+    ]
+    for cost, (_label, _nature, paid, *parts) in zip(
+        services.grants.detail(renewed_main).costs, _EXPENSES, strict=True
+    ):
+        builder.save_expense(
+            cost.label,
+            cost.nature,
+            today.year,
+            paid * elapsed_days // 36_600 * 100,
+            tuple((share.action, share.percent) for share in cost.shares),
+            dict(zip((renewed_main, *renewed), parts, strict=False)),
+            cost.id,
+        )
+    if is_full_demo:
+        builder.record_steps(renewed[0], today.year, 42_000, 42_000, date.max, reference=f"FNADT-{today.year}-11")
+        builder.record_steps(renewed[1], today.year, 22_000, 22_000, date.max)
+    builder.record_steps(
+        renewed_main, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096"
+    )
+    if services.grants.detail(renewed_main).row.step(GrantStepKind.CONVENTION).done_on:
+        builder.attach_placeholder(
+            renewed_main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {today.year}-096"
+        )
+        builder.attach_placeholder(
+            renewed_main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {today.year}"
+        )
+        builder.save_report_answers(renewed_main)
+    green = builder.create_application(europe, _GREEN, 54_000, today.year + 1)
+    for label, nature, planned in (
+        ("Chargée de mission", ExpenseCategory.STAFF, 52_000),
+        ("Diagnostics", ExpenseCategory.FEES, 38_000),
+    ):
+        builder.save_expense(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
+    builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.STATUTES, "Statuts")
+    builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, f"Budget {today.year}")
+    services.grants.save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
+    services.grants.set_step_dates(
+        SetGrantStepDates(subsidy_id=green, kind=GrantStepKind.REQUEST, due_on=today + timedelta(days=75))
+    )
+    if is_full_demo:
+        first, sent_on = last_year - 1, date(last_year, 6, 24)
+        main, fair, firms = builder.create_year(funders, first, 98)
+        builder.record_steps(main, first, 110_000, 66_000, sent_on, cap_percent=75, reference=f"{first}-131")
+        builder.record_steps(fair, first, 40_000, 40_000, sent_on, reference=f"FNADT-{first}-04")
+        builder.record_steps(firms, first, 18_000, 18_000, sent_on)
+
+
+class _DemoGrantBuilder:
+    """Create demo grants from amounts in euros; one euro is ``units`` of the association's currency."""
+
+    def __init__(self, services: Any, today: date, units: int) -> None:
+        self._services, self._service, self._today, self._units = services, services.grants, today, Decimal(units)
+
+    def create_application(self, funder: str, action: str, asked: int, year: int) -> int:
+        """Create a grant application and return its id."""
+        command = SaveGrant(funder=funder, action=action, asked=asked * self._units, year_from=year)
+        return int(self._service.save_grant(command))
+
+    def create_year(self, funders: tuple[str, ...], create_year: int, percent: int) -> list[int]:
+        """Create a grant for each of the three actions and return their ids.
+
+        Args:
+            percent: Percentage of the usual expenses that was paid that year.
+        """
+        actions = (_MAIN, _FAIR, _FIRMS)
+        ids = [
+            self.create_application(*request, create_year)
+            for request in zip(funders, actions, (120_000, 45_000, 20_000), strict=True)
+        ]
+        for label, nature, paid, *parts in _EXPENSES:
+            shares = tuple((name, part[0]) for name, part in zip(actions, parts, strict=True) if part[0])
+            self.save_expense(
+                label, nature, create_year, paid * percent // 100, shares, dict(zip(ids, parts, strict=True))
+            )
+        return ids
+
+    def save_expense(
+        self,
+        label: str,
+        nature: ExpenseCategory,
+        year: int,
+        paid: int,
+        shares: tuple[tuple[str, int], ...],
+        parts: dict[int, tuple[int, int]],
+        expense_id: int | None = None,
+    ) -> None:
+        """Save one expense shared among grants.
+
+        Args:
+            shares: (action name, percent) pairs.
+            parts: (percent, planned amount) by grant id.
+        """
+        for subsidy_id, (percent, planned) in parts.items():
+            if percent:
+                expense_id = self._service.save_expense(
+                    SaveGrantExpense(
+                        subsidy_id=subsidy_id,
+                        id=expense_id,
+                        label=label,
+                        nature=nature,
+                        year=year,
+                        shares=shares,
+                        paid=paid * self._units,
+                        planned=planned * self._units,
+                    )
+                )
+
+    def save_report_answers(self, subsidy_id: int) -> None:
+        """Fill in the text answers of a grant's financial report."""
+        rent_expense_id = next(
+            cost.id for cost in self._service.detail(subsidy_id).costs if cost.nature is ExpenseCategory.RENTS
+        )
+        answers = _REPORT | {f"{GAP_KEY_PREFIX}{rent_expense_id}": "Des adhérents ont prêté leurs salles."}
+        self._service.save_answers(SaveGrantAnswers(subsidy_id=subsidy_id, answers=answers))
+
+    def _build_step_dates(self, subsidy_id: int, day: date) -> dict[str, Any]:
+        return {"subsidy_id": subsidy_id, "done_on" if day <= self._today else "due_on": day}
+
+    def record_steps(self, id_: int, year: int, granted: int, advance: int, rendered_on: date, **terms: Any) -> None:
+        """Record a grant's steps from application to balance, as done or due according to their dates."""
+        service = self._service
+        service.set_step_dates(
+            SetGrantStepDates(**self._build_step_dates(id_, date(year - 1, 10, 14)), kind=GrantStepKind.REQUEST)
+        )
+        decided = self._build_step_dates(id_, date(year, 1, 12))
+        service.record_decision(
+            RecordGrantDecision(**decided, granted=granted * self._units if "done_on" in decided else None)
+        )
+        if "done_on" not in decided:
+            return
+        if terms:
+            service.record_agreement(RecordGrantAgreement(**self._build_step_dates(id_, date(year, 3, 12)), **terms))
+        service.save_instalment(
+            SaveGrantInstalment(**self._build_step_dates(id_, date(year, 4, 3)), amount=advance * self._units)
+        )
+        if rendered_on <= self._today:
+            service.set_step_dates(SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REPORT, done_on=rendered_on))
+            if granted > advance:
+                service.save_instalment(
+                    SaveGrantInstalment(
+                        **self._build_step_dates(id_, date(year + 1, 9, 15)),
+                        kind=GrantStepKind.BALANCE,
+                        amount=(granted - advance) * self._units,
+                    )
+                )
+
+    def attach_placeholder(
+        self, subsidy_id: int, step: GrantStepKind, document_kind: GrantDocumentKind, title: str
+    ) -> None:
+        """Attach a placeholder PDF to a step of a grant."""
+        self._service.attach_contents(
+            subsidy_id, step, document_kind, [(f"{title}.pdf", build_placeholder_pdf(self._services, title))]
+        )

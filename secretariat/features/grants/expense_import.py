@@ -1,0 +1,208 @@
+"""Parse expenses from an accountant's spreadsheet: label and amount, optionally account, budget and year."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from decimal import Decimal
+from itertools import accumulate
+from typing import Any, NamedTuple
+
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import Currency, check_amount, parse_amount
+from secretariat.core.text_normalization import collapse_spaces, name_key, split_words
+from secretariat.core.total_row_detection import is_likely_total, is_total_label, mentions_total
+from secretariat.features.grants.rows import GrantRow
+from secretariat.features.grants.rules import ExpenseCategory
+
+_PLANNED = frozenset(split_words("prévu prévue prévues prévision prévisionnel budget planned"))
+_PAID = frozenset(split_words("payé payée payées réalisé réalisée réalisées réglé paid"))
+_AMOUNT = frozenset(split_words("montant solde amount"))
+_UNPAID = frozenset(split_words("reste restant payer impayé unpaid"))
+# The only other words allowed in an amount header: an unknown word could reverse its meaning.
+_NEUTRAL_WORDS = _AMOUNT | frozenset(
+    split_words(
+        "total ht ttc net réel déjà voté initial annuel débit débiteur dépense dépenses charges année exercice "
+        "en de des la l au eur euro euros f francs cfp fcfp xpf"
+    )
+)
+# The first match wins: « Montant prévu » is a budget, « Libellé du compte » is a label.
+_HEADERS = {
+    split_words("date"): "day",
+    _PLANNED: "planned",
+    _PAID | _AMOUNT | _UNPAID: "paid",
+    split_words("libellé intitulé dépense poste label expense"): "label",
+    split_words("compte account"): "account",
+    split_words("année exercice year"): "year",
+}
+_DATE_OR_YEAR = re.compile(
+    r"(?P<day>\d\d?[/.]\d\d?[/.]\d{2,4})|\b(?P<first>20\d\d)(?: ?[-/–] ?(?:20)?(?P<last>\d\d))?\b"
+)
+_MAX_LINES, _MAX_LABEL_LENGTH = 1000, 200
+_NON_EXPENSE_CLASSES = frozenset("12345789")  # first digit of the account number
+
+
+class ImportedExpense(NamedTuple):
+    """Hold one expense read from a spreadsheet; missing values are None."""
+
+    label: str
+    year: int
+    nature: ExpenseCategory | None
+    paid: Decimal | None
+    planned: Decimal | None
+
+
+def parse_expense_table(
+    headers: Sequence[str], rows: Sequence[Sequence[Any]], grant: GrantRow, title: str = ""
+) -> list[ImportedExpense]:
+    """Parse spreadsheet rows into expenses, skipping totals and non-expense accounts.
+
+    Raises ``UserError`` naming the faulty line.
+    """
+    keys = _map_columns(headers)
+    header_years = [
+        (header, year) for header, key in zip(headers, keys, strict=True) if key for year in _iter_years(header, grant)
+    ]
+    title_years = [(title, year) for year in _iter_years(title, grant)][:1]
+    if len(rows) > _MAX_LINES:
+        raise UserError(N_("This table has more than {most} lines: give the total of each expense."), most=_MAX_LINES)
+    expenses: dict[tuple[str, int], ImportedExpense] = {}
+    previous_account = ""  # from the last line that is not a total
+    for cells in rows:
+        line = {key: collapse_spaces("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
+        label, account = line.get("label", "")[:_MAX_LABEL_LENGTH], line.get("account", "")
+        has_account = len(account.rstrip("0")) > len("60")  # more specific than a two-digit class
+        if not name_key(label):
+            if (account or previous_account)[:1] in _NON_EXPENSE_CLASSES:
+                previous_account = account or previous_account
+            elif not mentions_total(account):
+                _check_unlabelled_line(line, [] if has_account else list(expenses.values()), grant.currency)
+            continue
+        if is_total_label(label) and not has_account:
+            continue
+        if account[:1] in _NON_EXPENSE_CLASSES or (
+            not account and previous_account[:1] in _NON_EXPENSE_CLASSES and is_likely_total(label)
+        ):
+            previous_account = account or previous_account
+            continue
+        paid, planned = (_parse_expense_amount(label, line.get(key, ""), grant.currency) for key in ("paid", "planned"))
+        may_sum = mentions_total(label) and (not has_account or previous_account.startswith(account.rstrip("0")))
+        if may_sum and _is_sum(paid, planned, list(expenses.values())):
+            continue
+        if is_likely_total(label) and not has_account:
+            message = N_(
+                "“{label}” is not the sum of the lines above it. If it is a total, remove its line; if it is an "
+                "expense, begin its label with another word."
+            )
+            raise UserError(message, label=label)
+        previous_account = account
+        year = _resolve_year(label, [*_find_line_years(label, line, grant), *header_years] or title_years, grant)
+        if (name_key(label), year) in expenses:
+            raise UserError(N_("“{label}” stands twice in this table: give its total on one line."), label=label)
+        nature = next((category for category in ExpenseCategory if category.value == account[:2]), None)
+        expenses[name_key(label), year] = ImportedExpense(label, year, nature, paid, planned)
+    if not expenses:
+        raise UserError(N_("This table holds no expense: choose another file."))
+    return list(expenses.values())
+
+
+def _map_columns(headers: Sequence[str]) -> list[str]:
+    """Return the field key of each column, or an empty string for an ignored column."""
+    keys, word_sets = [], [set(split_words(_DATE_OR_YEAR.sub("", text).replace("%", " percent "))) for text in headers]
+    has_paid_column = any(word_set & _PAID and word_set <= _PAID | _NEUTRAL_WORDS for word_set in word_sets)
+    for header, header_words in zip(headers, word_sets, strict=True):
+        key = next((key for keywords, key in _HEADERS.items() if header_words.intersection(keywords)), "")
+        if key == "paid" and header_words - _PAID == {"le"}:
+            key = "day"
+        elif has_paid_column and header_words & _UNPAID:
+            key = ""
+        elif key in ("paid", "planned") and header_words - _NEUTRAL_WORDS - (_PAID if key == "paid" else _PLANNED):
+            raise UserError(
+                N_(
+                    "The column “{header}” is not understood: name it “Paid” or “Planned” if that is what it "
+                    "holds, or else remove it."
+                ),
+                header=header,
+            )
+        keys.append("" if key == "day" and key in keys else key)
+    used_keys = [key for key in keys if key]
+    if "label" not in used_keys or not {"paid", "planned"} & set(used_keys) or len(set(used_keys)) < len(used_keys):
+        raise UserError(
+            N_("Give the table one column “Label” and one “Paid”; “Account”, “Planned” and “Year” may follow.")
+        )
+    return keys
+
+
+def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:
+    """Yield the financial years mentioned in a text.
+
+    « 2026-2027 » is a single year only if the financial year does not end in December.
+    """
+    for match in _DATE_OR_YEAR.finditer(text):
+        year = _parse_financial_year(text, match["day"], grant) if match["day"] else int(match["first"])
+        yield year
+        if match["last"]:
+            yield int(f"20{match['last']}") - bool(grant.closed_on.month % 12)
+
+
+def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
+    with _prefix_errors(label):
+        day = parse_date(text, DateTense.EITHER, grant.today, require_year=True)
+    return day.year - (day.month <= grant.closed_on.month % 12)
+
+
+def _find_line_years(label: str, line: dict[str, str], grant: GrantRow) -> list[tuple[str, int]]:
+    """Return (source text, year) pairs for a line.
+
+    The year column takes precedence over the date, because a December bill may be paid in January.
+    """
+    if text := line.get("year"):
+        return [(_("Year") + " " + text, year) for year in [*_iter_years(text, grant)] or [0]]
+    return [(text, _parse_financial_year(label, text, grant))] if (text := line.get("day")) else []
+
+
+def _resolve_year(label: str, candidates: Sequence[tuple[str, int]], grant: GrantRow) -> int:
+    """Return the year on which all (source text, year) candidates agree, or raise ``UserError``."""
+    for text, year in candidates:
+        if not grant.year_from <= year <= grant.year_to:
+            message = N_("“{label}”: “{text}” is not of {years}, which this subsidy is for. Correct it, or remove it.")
+            raise UserError(message, label=label, text=text, years=grant.years)
+        if year != candidates[0][1]:
+            message = N_("“{one}” and “{other}” are not of the same year: import one year at a time.")
+            raise UserError(message, one=candidates[0][0], other=text)
+    if not candidates and grant.year_from != grant.year_to:
+        raise UserError(N_("“{label}”: give it a year of this subsidy, in a column “Year”."), label=label)
+    return candidates[0][1] if candidates else grant.year_from
+
+
+def _is_sum(paid: Decimal | None, planned: Decimal | None, above: Sequence[ImportedExpense]) -> bool:
+    amounts = ((expense.paid if paid else expense.planned) or 0 for expense in reversed(above))
+    return (paid or planned or 0) in (0, *accumulate(amounts))
+
+
+def _check_unlabelled_line(line: dict[str, str], above: Sequence[ImportedExpense], currency: Currency) -> None:
+    """Raise ``UserError`` if a line without a label has an amount that is not a sum of the lines above."""
+    cells = " · ".join(cell for key, cell in line.items() if key and cell)
+    paid, planned = (_parse_expense_amount(cells, line.get(key, ""), currency) for key in ("paid", "planned"))
+    if not _is_sum(paid, planned, above):
+        raise UserError(N_("The line “{cells}” has an amount but no label: give it one, or remove it."), cells=cells)
+
+
+@contextmanager
+def _prefix_errors(label: str) -> Iterator[None]:
+    try:
+        yield
+    except UserError as error:
+        raise UserError(N_("“{label}”: {why}"), label=label, why=str(error)) from error
+
+
+def _parse_expense_amount(label: str, text: str, currency: Currency) -> Decimal | None:
+    with _prefix_errors(label):
+        amount = check_amount(parse_amount(text, currency), currency) if text else None
+    if amount is not None and amount < 0:
+        message = N_("“{label}” has a minus: take a credit note off its expense; an expense has no sign.")
+        raise UserError(message, label=label)
+    return amount

@@ -1,0 +1,388 @@
+"""Find which documents of a grant dossier are available in the database, without rendering any."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.text_normalization import is_same_name, normalize
+from secretariat.features.association.queries import load_association, load_statute_text
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.queries.officers_and_declarations import load_officers
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.models import Funder, GrantFile
+from secretariat.features.grants.queries import (
+    compute_grant_year_total,
+    load_financial_year,
+    load_financial_year_containing,
+    load_grants,
+)
+from secretariat.features.grants.queries.grant_details import load_accounts_votes
+from secretariat.features.grants.rows import GrantDetail, YearActivitySummary
+from secretariat.features.grants.rows.dossier import DossierDocumentRow, GrantDossier
+from secretariat.features.grants.rules import GrantStepKind
+from secretariat.features.grants.rules.dossier_documents_and_questions import (
+    DOCUMENTS_BY_STEP,
+    GAP_KEY_PREFIX,
+    PROPOSED,
+    QUESTIONS,
+    REVIEWED_COST_KEY,
+    STORY_KEY,
+    DocumentReadiness,
+    GrantDocumentKind,
+    get_cerfa_number,
+)
+from secretariat.features.meetings.models import Annex, Meeting, MeetingDocument
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+
+ActivityLoader = Callable[[Session, int], YearActivitySummary]
+_AUDITOR_KEYWORDS = ("commissaire", "auditor")
+_REUSABLE_KINDS = (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR, GrantDocumentKind.BUDGET)
+_MAX_BUDGET_AGE_DAYS = 400  # an older budget belongs to another year
+
+
+def load_grant_dossier(
+    session: Session, grant_detail: GrantDetail, step: GrantStepKind, load_activity: ActivityLoader
+) -> GrantDossier:
+    """Load the document checklist of a grant application or financial report.
+
+    ``load_activity`` returns the activity report figures of a year.
+    """
+    finder = _DossierDocumentFinder(session, grant_detail, step, load_activity)
+    requirements = session.get_one(Funder, grant_detail.row.funder_id).papers.get(step.value, {})
+    documents = (
+        replace(document, is_wanted=requirements.get(document.kind.value, document.is_wanted))
+        for document in finder.iter_documents()
+    )
+    return GrantDossier(
+        detail=grant_detail,
+        step=step,
+        documents=tuple(documents),
+        story=finder.story,
+        year=finder.year,
+        representative=finder.representative,
+        remark=finder.build_remark(),
+    )
+
+
+def get_dossier_form_number(grant_detail: GrantDetail, step: GrantStepKind) -> str:
+    """Return the Cerfa form number of a step: the one entered by the user, else the built-in one."""
+    return grant_detail.answers.get(f"{step.value}_form") or get_cerfa_number(step, grant_detail.row.today)
+
+
+class _DossierDocumentFinder:
+    """Locate each document of a dossier. A file attached to the grant overrides any other source.
+
+    The ``_<kind>_paper`` methods are looked up by name from the document kind.
+    """
+
+    def __init__(
+        self, session: Session, grant_detail: GrantDetail, step: GrantStepKind, load_activity: ActivityLoader
+    ) -> None:
+        self._session, self._grant_detail, self._step, self._today = session, grant_detail, step, grant_detail.row.today
+        self._is_request = step is GrantStepKind.REQUEST
+        self._association, self._officers = load_association(session), load_officers(session, self._today)
+        self.year = (
+            load_financial_year_containing(session, self._today).year - 1
+            if self._is_request
+            else grant_detail.row.year_to
+        )
+        self._votes = load_accounts_votes(session)
+        self._vote = (
+            next((vote for vote in self._votes if vote.is_approved), None) if self._is_request else grant_detail.vote
+        )
+        self._activity = load_activity(session, self.year)
+        custom_story = (
+            "" if grant_detail.answers.get(REVIEWED_COST_KEY) == PROPOSED else grant_detail.answers.get(STORY_KEY)
+        )
+        self.story = custom_story or grants_text.draft_grant_narrative(grant_detail, self._activity)
+        first = self._officers[0] if self._officers else None
+        self._representative_name = f"{first.first_name} {first.last_name}".strip() if first else ""
+        self.representative = ", ".join((self._representative_name, *first.functions[:1])) if first else ""
+
+    def iter_documents(self) -> Iterator[DossierDocumentRow]:
+        """Yield a checklist row for each document that applies to the dossier's step."""
+        for document_kind in DOCUMENTS_BY_STEP[self._step]:
+            attached = [
+                file for file in self._grant_detail.files if file.step is self._step and file.paper is document_kind
+            ]
+            row: DossierDocumentRow | None = getattr(self, f"_build_{document_kind.value}_row")()
+            if document_kind is GrantDocumentKind.VOUCHERS and attached:
+                yield self._describe_vouchers()
+            elif attached:
+                yield DossierDocumentRow(
+                    kind=document_kind,
+                    title=row.title if row else _(document_kind.label),
+                    readiness=DocumentReadiness.READY,
+                    detail=", ".join(file.name for file in attached),
+                    files=tuple((file.name, file.digest) for file in attached),
+                )
+            elif row is not None:
+                yield (
+                    self._reuse_earlier_file(row)
+                    if self._is_request and row.readiness is DocumentReadiness.MISSING
+                    else row
+                )
+
+    def _reuse_earlier_file(self, row: DossierDocumentRow) -> DossierDocumentRow:
+        """Reuse a document attached to another application this year, unless accounts were voted since."""
+        if row.kind not in _REUSABLE_KINDS:
+            return row
+        since = load_financial_year_containing(self._session, self._today).starts_on
+        if self._vote is not None and row.kind in (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR):
+            since = max(since, self._vote.held_on)
+        query = select(GrantFile).filter_by(step=GrantStepKind.REQUEST, paper=row.kind)
+        file = self._session.scalar(query.where(GrantFile.added_on >= since).order_by(GrantFile.id.desc()).limit(1))
+        if file is None:
+            return row
+        return replace(
+            row,
+            readiness=DocumentReadiness.READY,
+            files=((file.name, file.digest),),
+            detail=_("{name}, taken from another request", name=file.name),
+        )
+
+    def build_remark(self) -> str:
+        """Return a note that newer accounts are about to be voted on, or an empty string."""
+        coming = self._votes[0] if self._votes else None
+        if not self._is_request or coming is None or coming.is_approved or self._vote is None:
+            return ""
+        return _(
+            "The accounts of {year} will replace those of {before} once they are voted, on {day}.",
+            year=coming.label,
+            before=self._vote.label,
+            day=grants_text.format_grant_date(coming.held_on, self._today),
+        )
+
+    def _build_row(
+        self, document_kind: GrantDocumentKind, detail: str, readiness: DocumentReadiness, title: str = "", **more: Any
+    ) -> DossierDocumentRow:
+        return DossierDocumentRow(
+            kind=document_kind, title=title or _(document_kind.label), detail=detail, readiness=readiness, **more
+        )
+
+    def _build_form_row(self) -> DossierDocumentRow:
+        grant_detail, association = self._grant_detail, self._association
+        answers = {
+            _(question.label): grant_detail.answers.get(question.key)
+            for question in QUESTIONS[self._step]
+            if question.is_needed
+        }
+        answers |= {
+            _("SIRET or RIDET, in the settings"): association.siret or association.ridet,
+            _("Seat, in the settings"): association.city,
+            _("Legal representative, in the bodies"): self._representative_name,
+            _("Expenses of the action"): "yes"
+            if (grant_detail.planned if self._is_request else grant_detail.actual_cost)
+            else "",
+        }
+        for cost in grant_detail.costs if self._is_request and grant_detail.planned else ():
+            if not cost.own.planned:
+                answers[_("Forecast of “{label}”, in the expenses", label=cost.label)] = ""
+        for cost in () if self._is_request else grant_detail.costs_to_explain:
+            answers[_("Gap of “{label}”", label=cost.label)] = grant_detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}")
+        missing = tuple(label for label, answer in answers.items() if not answer)
+        detail = _(
+            "cerfa {number}, {count} answers of {all}",
+            number=get_dossier_form_number(grant_detail, self._step),
+            count=len(answers) - len(missing),
+            all=len(answers),
+        )
+        title = _("Request for a subsidy") if self._is_request else _("Financial account of the subsidy")
+        return self._build_row(
+            GrantDocumentKind.FORM,
+            detail,
+            DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
+            title,
+            lacks=missing,
+        )
+
+    def _build_statutes_row(self) -> DossierDocumentRow:
+        if (text := load_statute_text(self._session, self._today)) is None:
+            return self._build_row(
+                GrantDocumentKind.STATUTES, _("give their PDF in the settings"), DocumentReadiness.MISSING
+            )
+        detail = _("Settings, in force since {day}", day=locale_formatting.format_date(text.effective_on))
+        return self._build_row(
+            GrantDocumentKind.STATUTES, detail, DocumentReadiness.READY, files=((text.file_name, text.digest),)
+        )
+
+    def _build_officers_row(self) -> DossierDocumentRow:
+        if not self._officers:
+            return self._build_row(
+                GrantDocumentKind.OFFICERS, _("note the mandates in the bodies"), DocumentReadiness.MISSING
+            )
+        detail = ngettext("Bodies, {count} person", "Bodies, {count} persons", len(self._officers))
+        return self._build_row(GrantDocumentKind.OFFICERS, detail, DocumentReadiness.READY)
+
+    def _iter_meeting_documents(self, *conditions: Any) -> Iterator[tuple[str, tuple[str, str], date]]:
+        """Yield (title, (file name, digest), date) for meeting documents, then annexes, latest first."""
+        for kind in (MeetingDocument, Annex):
+            query = select(kind.title, kind.file_name, kind.digest, Meeting.held_on).join(Meeting)
+            query = query.where(kind.digest.is_not(None), *conditions).order_by(Meeting.held_on.desc(), kind.id)
+            for title, name, digest, day in self._session.execute(query):
+                yield title, (name, digest or ""), day
+
+    def _find_assembly_document(self, document_kind: GrantDocumentKind, title: str, **more: Any) -> DossierDocumentRow:
+        if (vote := self._vote) is None:
+            return self._build_row(
+                document_kind, _("no assembly has voted them yet"), DocumentReadiness.MISSING, title, **more
+            )
+        day = grants_text.format_grant_date(vote.held_on, self._today)
+        if not vote.is_approved:
+            return self._build_row(
+                document_kind, _("at the assembly of {day}", day=day), DocumentReadiness.AWAITED, title, **more
+            )
+        files = tuple(
+            dict.fromkeys(
+                file
+                for name, file, _day in self._iter_meeting_documents(Meeting.id == vote.meeting_id)
+                if _guess_document_kind(name) is document_kind
+            )
+        )
+        if not files:
+            detail = _("not among the documents of the assembly of {day}", day=day)
+            return self._build_row(document_kind, detail, DocumentReadiness.MISSING, title, **more)
+        return self._build_row(
+            document_kind, _("Assembly of {day}", day=day), DocumentReadiness.READY, title, files=files
+        )
+
+    def _build_accounts_row(self) -> DossierDocumentRow:
+        year = self._vote.label if self._vote else load_financial_year(self._session, self.year).label
+        return self._find_assembly_document(GrantDocumentKind.ACCOUNTS, _("Approved accounts of {year}", year=year))
+
+    def _build_auditor_row(self) -> DossierDocumentRow | None:
+        """Return the row of the auditor's report, required if that year's grants exceed the threshold.
+
+        An existing report is always included.
+        """
+        year = compute_grant_year_total(
+            self._session, load_grants(self._session, self._today), self._vote.year if self._vote else self.year
+        )
+        row = self._find_assembly_document(GrantDocumentKind.AUDITOR, "", is_wanted=year.needs_auditor)
+        return row if self._is_request or row.is_wanted else None
+
+    def _build_activity_row(self) -> DossierDocumentRow:
+        title = _("Activity report of {year}", year=self._activity.label)
+        readiness = DocumentReadiness.READY if self._activity.is_frozen else DocumentReadiness.TO_FREEZE
+        detail, ends_on = _("from the report of the year"), load_financial_year(self._session, self.year).ends_on
+        # a partial year is not enough, even frozen
+        if not self._activity.is_frozen and self._today < ends_on:
+            detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))
+        return self._build_row(GrantDocumentKind.ACTIVITY, detail, readiness, title)
+
+    def _build_budget_row(self) -> DossierDocumentRow:
+        since = date.fromordinal(self._today.toordinal() - _MAX_BUDGET_AGE_DAYS)
+        conditions = (
+            Meeting.held_on.between(since, self._today),
+            Meeting.state != MeetingState.CANCELLED,
+            Meeting.kind != MeetingKind.COMMISSION,
+        )
+        budgets = [
+            (day, file)
+            for title, file, day in self._iter_meeting_documents(*conditions)
+            if _guess_document_kind(title) is GrantDocumentKind.BUDGET
+        ]
+        if not budgets:
+            return self._build_row(
+                GrantDocumentKind.BUDGET, _("no meeting has it among its documents"), DocumentReadiness.MISSING
+            )
+        day, file = max(budgets)
+        return self._build_row(
+            GrantDocumentKind.BUDGET,
+            _("Meeting of {day}", day=locale_formatting.format_date(day)),
+            DocumentReadiness.READY,
+            files=(file,),
+        )
+
+    def _build_bank_row(self) -> DossierDocumentRow:
+        if not self._association.iban:
+            return self._build_row(
+                GrantDocumentKind.BANK, _("give the IBAN in the settings"), DocumentReadiness.MISSING
+            )
+        return self._build_row(
+            GrantDocumentKind.BANK,
+            _("Settings, IBAN ending in {end}", end=self._association.iban[-4:]),
+            DocumentReadiness.READY,
+        )
+
+    def _build_power_row(self) -> DossierDocumentRow | None:
+        signer = self._grant_detail.answers.get("signer", "")
+        if not signer or is_same_name(signer.partition(",")[0], self._representative_name):
+            return None
+        return self._build_row(
+            GrantDocumentKind.POWER, _("In the name of {name}", name=signer), DocumentReadiness.TO_SIGN
+        )
+
+    def _build_convention_row(self) -> DossierDocumentRow:
+        row = self._grant_detail.row
+        is_wanted = row.needs_convention or row.step(GrantStepKind.CONVENTION).done_on is not None
+        return self._build_row(
+            GrantDocumentKind.CONVENTION, _("add its file"), DocumentReadiness.MISSING, is_wanted=is_wanted
+        )
+
+    def _build_vouchers_row(self) -> DossierDocumentRow:
+        return self._build_row(
+            GrantDocumentKind.VOUCHERS,
+            _("invoices and pay slips"),
+            DocumentReadiness.MISSING,
+            _("Proofs of the expenses"),
+        )
+
+    def _describe_vouchers(self) -> DossierDocumentRow:
+        """Build the row of expense receipts, numbered like the expense table; unassigned ones come last."""
+        numbers = {cost.id: cost.number for cost in self._grant_detail.costs}
+        files = [file for file in self._grant_detail.files if file.paper is GrantDocumentKind.VOUCHERS]
+        files.sort(key=lambda file: numbers.get(file.expense_id or 0, len(numbers) + 1))
+        expense_ids = {file.expense_id for file in files}
+        without_voucher = [
+            cost.label for cost in self._grant_detail.costs if cost.own.kept and cost.id not in expense_ids
+        ]
+        missing = tuple(without_voucher) if expense_ids <= numbers.keys() else ()
+        numbered_files = tuple(
+            (f"{numbers.get(file.expense_id or 0, len(numbers) + 1):02}-{file.name}", file.digest) for file in files
+        )
+        return self._build_row(
+            GrantDocumentKind.VOUCHERS,
+            _("none for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
+            DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
+            ngettext("{count} proof of an expense", "{count} proofs of expenses", len(files)),
+            files=numbered_files,
+            lacks=missing,
+        )
+
+    def _build_story_row(self) -> DossierDocumentRow:
+        grant_detail = self._grant_detail
+        if not grant_detail.answers.get(STORY_KEY):
+            return self._build_row(GrantDocumentKind.STORY, _("proposed from the figures"), DocumentReadiness.TO_READ)
+        if grant_detail.answers.get(REVIEWED_COST_KEY, PROPOSED) not in (PROPOSED, f"{grant_detail.actual_cost:.2f}"):
+            return self._build_row(
+                GrantDocumentKind.STORY, _("the expenses have changed since"), DocumentReadiness.TO_READ
+            )
+        if unexplained := tuple(
+            cost.label
+            for cost in grant_detail.costs_to_explain
+            if not grant_detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}")
+        ):
+            detail = _("gap to explain: {lines}", lines=", ".join(unexplained))
+            return self._build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)
+        return self._build_row(GrantDocumentKind.STORY, _("read over"), DocumentReadiness.READY)
+
+    def _build_other_row(self) -> None:
+        return None
+
+
+def _guess_document_kind(title: str) -> GrantDocumentKind | None:
+    if any(keyword in normalize(title) for keyword in _AUDITOR_KEYWORDS):
+        return GrantDocumentKind.AUDITOR
+    return {AgendaSubject.ACCOUNTS: GrantDocumentKind.ACCOUNTS, AgendaSubject.BUDGET: GrantDocumentKind.BUDGET}.get(
+        guess_subject(title)
+    )

@@ -1,0 +1,391 @@
+"""Collect, preview and save the documents of a grant dossier (« Préparer le dossier »)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QKeyEvent
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_file_size, format_long_date
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.documents.dossier_bundle import build_dossier_file_name
+from secretariat.features.grants.rows.dossier import DossierDocumentRow, DossierFile, GrantDossier
+from secretariat.features.grants.rules import GrantStatus
+from secretariat.features.grants.rules.dossier_documents_and_questions import DocumentReadiness, GrantDocumentKind
+from secretariat.features.grants.text.dossier_checklist import list_dossier_warnings
+from secretariat.features.grants.ui.attachments import attach_grant_files, get_position_below, show_document_kind_menu
+from secretariat.features.grants.ui.grant_detail_cards import build_readiness_pill
+from secretariat.features.grants.ui.questionnaire_and_report_forms import (
+    format_complete_button_label,
+    open_grant_answers_form,
+    open_grant_narrative_form,
+)
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.save_file import notify_file_saved
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, icon_button, label, make_stack, row
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_model import RowTableModel
+
+_ROW_HEIGHT, _HEADER_HEIGHT = 46, 32
+
+
+class GrantDossierDialog(ModalDialog):
+    """Preview and save a dossier, without sending it. Calls ``on_sent`` when the user marks it as sent."""
+
+    def __init__(
+        self,
+        page: Page,
+        dossier: GrantDossier,
+        on_sent: Callable[[], object],
+        document_kind: GrantDocumentKind = GrantDocumentKind.FORM,
+    ) -> None:
+        grant, context = dossier.detail.row, page.context
+        due = next((deadline.due_on for deadline in grant.deadlines if deadline.kind is dossier.step), None)
+        until = _("to send by {day}", day=format_long_date(due)) if due else ""
+        subtitle_parts = (grant.title, grants_text.format_grant_subtitle(grant), until)
+        super().__init__(
+            page, _("Prepare the dossier"), " · ".join(filter(None, subtitle_parts)), size=QSize(1224, 720)
+        )
+        self._page, self._context, self._on_sent, self.dossier, self.document_kind = (
+            page,
+            context,
+            on_sent,
+            dossier,
+            document_kind,
+        )
+        self._can_write = not context.opened.store.is_read_only
+        self.files: Sequence[DossierFile] | None = None
+        self._collected_for: GrantDossier | None = None
+        self._collect_job: Job | None = None
+        self._save_job: Job | None = None
+        # (dossier, file name, number of pending items)
+        self._last_saved: tuple[GrantDossier, str, int] | None = None
+        self._file_index = 0  # among the files of the selected document
+        self._build()
+        FileDropOverlay(self, lambda: grant.title if self._can_write else "", self._ask_file)
+        self._show(dossier)
+        LiveQuery(self, context, lambda app: app.grants.dossier(grant.id, dossier.step), self._show)
+        self.finished.connect(self._cancel_collection)
+
+    def _build(self) -> None:
+        self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
+        self.add_document_button = button(
+            _("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True
+        )
+        self.add_document_button.setEnabled(self._can_write)
+        self.table = CheckableTableView(
+            RowTableModel(self._build_columns(), parent=self),
+            lambda document: document.is_wanted,
+            row_height=_ROW_HEIGHT,
+            name=_("The dossier"),
+        )
+        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
+        self.table.ticked.connect(self._set_required)
+        self.table.current_changed.connect(self._on_current_changed)
+        self.caution, self._frame = ResultStrip("bad"), wrap_in_card(self.table)
+        self._frame.setMinimumHeight(theme.current().px(_HEADER_HEIGHT + 2 * _ROW_HEIGHT))
+        holder = Panel("surface", margins=(0,), spacing=8)
+        holder.add(self.caution, (self._frame, 1000), self.remark, None)
+        self.saved = ResultStrip("ok")
+        self.sent_button = button(_("Sent on…"), icon="send", on=self._on_sent_clicked, compact=True)
+        self.saved.add_action(self.sent_button)
+        left = column(
+            self.problem, self.saved, row(self.count, None, self.add_document_button), (ScrollColumn(holder), 1)
+        )
+        self.preview, self.preview_title = PdfPreview(self._context.runner, has_bar=False), ElidedLabel("", "small")
+        self.preview.page_changed.connect(self._on_page_changed)
+        self.supply = button(_("Choose its file…"), icon="upload", on=self._attach_missing_file)
+        self.absent = EmptyState("file", "", "", [self.supply])
+        self._preview_stack = make_stack(self.preview, make_centred_panel(self.absent, "sunken"))
+        page_buttons = (
+            icon_button(icon, name, on=partial(self._turn_page, by), repeatable=True, compact=True)
+            for icon, name, by in (("left", _("Previous page"), -1), ("right", _("Next page"), 1))
+        )
+        right = column(
+            row(label(_("Preview"), "strong"), (self.preview_title, 1), *page_buttons), (self._preview_stack, 1)
+        )
+        self.body.addLayout(row((left, 5), (right, 3), spacing=18), 1)
+        self.body.setContentsMargins(26, 0, 20, 10)
+        self.format_selector = SegmentedControl(
+            [(".pdf", _("One PDF")), (".zip", _("A ZIP folder"))], name=_("Shape of the dossier")
+        )
+        self.format_selector.choose(".zip")
+        self.size_label = ElidedLabel("", "small")
+        self.footer.insertWidget(0, self.format_selector)
+        self.footer.insertWidget(1, self.size_label)
+        self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
+        self.save_button = self.add_button(_("Save the dossier"), "primary", icon="download", on=self.save)
+        self.footer.addWidget(KeyCap("Ctrl+Return"))
+
+    def _build_columns(self) -> list[TableColumn]:
+        fixed = partial(TableColumn, is_sortable=False)  # rows keep the order of the dossier
+        return [
+            checkbox_column(lambda document: document.is_wanted),
+            fixed(
+                key="title",
+                title=lambda: pgettext("paper of a dossier", "Paper"),
+                kind="two_lines",
+                stretch=1,
+                second=lambda document: document.detail,
+                tip=lambda document: f"{document.title}\n{document.detail}",
+            ),
+            fixed(
+                key="pages",
+                title=lambda: _("Pages"),
+                text=self._format_page_count,
+                kind="muted",
+                align="right",
+                width=60,
+            ),
+            fixed(
+                key="state",
+                title=lambda: pgettext("paper of a dossier", "State"),
+                kind="pill",
+                width=138,
+                text=lambda document: build_readiness_pill(document).text * document.is_wanted,
+                tone=lambda document: build_readiness_pill(document).tone,
+                sign=lambda document: build_readiness_pill(document).sign,
+                tip=lambda document: "\n".join(document.lacks),
+            ),
+        ]
+
+    def _format_page_count(self, document: DossierDocumentRow) -> str:
+        count = sum(file.pages for file in self._get_files(document.kind))
+        return _("{count} p.", count=count) if count else ""
+
+    def open(self) -> None:
+        """Open the dialog with the current document selected and the table focused."""
+        super().open()
+        self.table.select_id(self.document_kind)
+        self.table.setFocus()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Save the dossier on Ctrl+Enter."""
+        if is_submit_key(event):
+            self.save()
+        else:
+            super().keyPressEvent(event)
+
+    # Display
+
+    def _show(self, dossier: GrantDossier) -> None:
+        self.dossier = dossier
+        comparable = replace(
+            dossier.without_saved_copy,
+            documents=tuple(replace(document, is_wanted=True) for document in dossier.documents),
+        )
+        if comparable != self._collected_for:
+            self._cancel_collection()
+            self._collected_for, self.files, service = comparable, None, self._context.opened.grants
+            self._collect_job = act(
+                self._context,
+                lambda progress: service.collect_dossier_files(dossier, progress),
+                lane="files",
+                on_done=self._show_files,
+                on_refused=self._show_error,
+                owner=self,
+            )
+        self._refresh_documents()
+        self._show_saved()
+
+    def _cancel_collection(self) -> None:
+        if self._collect_job is not None:
+            self._collect_job.cancel()
+        self._collect_job = None
+
+    def _show_files(self, files: Sequence[DossierFile]) -> None:
+        self.files, self._collect_job = files, None
+        self._refresh_documents()
+        self.preview_document(self.document_kind)
+
+    def _get_files(self, document_kind: GrantDocumentKind) -> list[DossierFile]:
+        return [file for file in self.files or () if file.kind is document_kind]
+
+    def _refresh_documents(self) -> None:
+        dossier, look = self.dossier, theme.current()
+        self.table.rows_model().replace(dossier.documents)
+        self._frame.setMaximumHeight(
+            look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * max(2, len(dossier.documents)) + 4
+        )
+        ready = sum(document.readiness is DocumentReadiness.READY for document in dossier.required_documents)
+        count_text = ngettext(
+            "{count} paper of {all} is there already",
+            "{count} papers of {all} are there already",
+            ready,
+            all=len(dossier.required_documents),
+        )
+        self.count.setText(count_text if ready else _("No paper is ready yet"))
+        warnings, funding_warnings = (
+            list_dossier_warnings(dossier),
+            list(grants_text.iter_funding_warnings(dossier.detail)),
+        )
+        self.caution.set_result(
+            warnings[0].tone if warnings else "bad",
+            "\n".join(warning.text for warning in warnings),
+            "\n".join(warning.detail for warning in warnings),
+        )
+        cautions = (
+            warning.text
+            for warning in grants_text.iter_grant_warnings(dossier.detail)
+            if warning not in funding_warnings
+        )
+        self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
+        files = [file for document in dossier.required_documents for file in self._get_files(document.kind)]
+        length = ngettext("{count} page", "{count} pages", sum(file.pages for file in files))
+        self.size_label.setText(
+            f"{length}, {format_file_size(sum(len(file.content) for file in files))}" if files else ""
+        )
+        self.complete.setEnabled(self._can_write and dossier.detail.row.standing is not GrantStatus.SETTLED)
+
+    def _get_selected_document(self) -> DossierDocumentRow:
+        return next(
+            (document for document in self.dossier.documents if document.kind is self.document_kind),
+            self.dossier.documents[0],
+        )
+
+    def _on_current_changed(self, document: DossierDocumentRow | None) -> None:
+        if document is not None:
+            self.preview_document(document.kind)
+
+    def preview_document(
+        self, document_kind: GrantDocumentKind, file_index: int = 0, *, from_end: bool = False
+    ) -> None:
+        """Preview one file of a document, starting at its last page if ``from_end``."""
+        self.document_kind, self._file_index = document_kind, file_index
+        chosen, readable = (
+            self._get_selected_document(),
+            [file for file in self._get_files(document_kind) if file.preview_pdf],
+        )
+        self.complete.setText(
+            _("Read the story over")
+            if document_kind is GrantDocumentKind.STORY
+            else format_complete_button_label(self.dossier)
+        )
+        self.preview_title.setText(chosen.title)
+        self._preview_stack.setCurrentIndex(0 if readable or self.files is None else 1)
+        if readable:
+            self.preview.show_pdf(readable[file_index].preview_pdf, readable[file_index].pages if from_end else 1)
+        elif self.files is not None:
+            message = _("No preview: it goes into the ZIP as it is.") if chosen.is_available else chosen.detail
+            self.absent.set_texts(chosen.title, message[:1].upper() + message[1:])
+            self.supply.setVisible(self._can_write and not chosen.is_available)
+
+    def _on_page_changed(self, page: int, count: int) -> None:
+        readable = [file for file in self._get_files(self.document_kind) if file.preview_pdf]
+        if readable:
+            name = readable[self._file_index].name if len(readable) > 1 else self._get_selected_document().title
+            self.preview_title.setText(_("{name} · page {page} of {count}", name=name, page=page, count=count))
+
+    def _turn_page(self, by: int) -> None:
+        """Turn the preview page, continuing into the document's next or previous file."""
+        count = sum(bool(file.preview_pdf) for file in self._get_files(self.document_kind))
+        if 1 <= self.preview.page + by <= self.preview.page_count:
+            self.preview.turn(by)
+        elif 0 <= self._file_index + by < count:
+            self.preview_document(self.document_kind, self._file_index + by, from_end=by < 0)
+
+    # Actions
+
+    def _show_error(self, error: UserError) -> None:
+        self.problem.set_result("bad", str(error))
+
+    def _set_required(self, documents: Sequence[DossierDocumentRow], is_wanted: bool) -> None:
+        service, dossier = self._context.opened.grants, self.dossier
+        requirements = {document.kind: is_wanted for document in documents}
+        if self._can_write:
+            act(
+                self._context,
+                lambda _progress: service.set_required_documents(dossier.detail.row.id, dossier.step, requirements),
+                on_refused=self._show_error,
+                owner=self,
+            )
+
+    def _ask_file(self, paths: Sequence[Path]) -> None:
+        show_document_kind_menu(
+            self._context,
+            self,
+            self.dossier.detail,
+            self.dossier.step,
+            get_position_below(self.add_document_button),
+            paths,
+        )
+
+    def _attach_missing_file(self) -> None:
+        attach_grant_files(self._context, self, self.dossier.detail, self.dossier.step, self.document_kind)
+
+    def _open_answers(self) -> None:
+        (open_grant_narrative_form if self.document_kind is GrantDocumentKind.STORY else open_grant_answers_form)(
+            self._page, self.dossier, self
+        )
+
+    def save(self) -> None:
+        """Ask for a file name and write the dossier. Does nothing while a save is running."""
+        dossier, suffix, title = self.dossier, self.format_selector.current(), _("Save the dossier")
+        kinds = [("ZIP", "*.zip")] if suffix == ".zip" else [("PDF", "*.pdf")]
+        if self._save_job or not (
+            target := self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
+        ):
+            return
+        service = self._context.opened.grants
+        self.problem.set_result("bad", "")
+        self._save_job = act(
+            self._context,
+            lambda progress: service.save_dossier(dossier.detail.row.id, target, dossier.step, progress),
+            title=title,
+            on_done=partial(self._on_saved, dossier, target),
+            on_refused=self._show_error,
+            owner=self,
+        )
+        self._save_job.ended.connect(self._on_save_ended)
+
+    def _on_save_ended(self) -> None:
+        self._save_job = None
+
+    def _on_saved(self, dossier: GrantDossier, target: Path, pending: Sequence[str]) -> None:
+        self._last_saved = dossier.without_saved_copy, target.name, len(pending)
+        self._show_saved()
+        notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
+
+    def _show_saved(self) -> None:
+        if self._last_saved is None:
+            return
+        saved_dossier, name, pending_count = self._last_saved
+        if saved_dossier != self.dossier.without_saved_copy:
+            self.saved.set_result("warn", _("The dossier has changed since “{name}”: save it again.", name=name))
+            self.sent_button.hide()
+            return
+        message, grant = _("“{name}” saved", name=name), self.dossier.detail.row
+        pending_text = ngettext(
+            "{count} point is still to see to: it is named at the head of the dossier.",
+            "{count} points are still to see to: they are named at the head of the dossier.",
+            pending_count,
+        )
+        self.saved.set_result(
+            "warn" if pending_count else "ok",
+            message,
+            pending_text if pending_count else _("Send it to the funder yourself."),
+        )
+        self.sent_button.setVisible(self._can_write and not grant.step(self.dossier.step).done_on)
+
+    def _on_sent_clicked(self) -> None:
+        self.accept()
+        self._on_sent()

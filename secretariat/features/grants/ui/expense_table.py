@@ -1,0 +1,255 @@
+"""Show a grant's expenses, with their shares as bars and a fixed total row."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from decimal import Decimal
+
+from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.charts import Legend
+from secretariat.ui.widgets.inspector_items import draw_elided_text
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_ROW_HEIGHT, _HEADER_HEIGHT, _MAX_VISIBLE_ROWS, _LEAD, _AMOUNT_WIDTH = 34, 32, 8, 15, 116
+_OTHER_ACTION_COLORS = ("info_fill", "plum_fill", "warn_fill")
+_MAX_NAMED_ACTIONS, _MAX_NAME_LENGTH = 2, 32  # in the legend
+
+
+class _ExpenseTotalRow(QWidget):
+    """Paint the totals below the table, aligned with its columns."""
+
+    def __init__(self, table: RowTableView) -> None:
+        super().__init__()
+        self._table = table
+        self.texts: dict[str, str] = {}
+        table.horizontalHeader().sectionResized.connect(self._on_section_resized)
+
+    def _on_section_resized(self) -> None:
+        self.update()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        painter, header, cells = QPainter(self), self._table.horizontalHeader(), CellPainter()
+        for index, column in enumerate(self._table.rows_model().columns):
+            if column.key in self.texts and not header.isSectionHidden(index):
+                total = TableColumn(
+                    key=column.key,
+                    title=column.title,
+                    text=lambda text: text,
+                    align=column.alignment,
+                    kind="muted" if column.key == "planned" else "strong",
+                )
+                cells.paint_cell(
+                    painter,
+                    total,
+                    self.texts[column.key],
+                    header.sectionViewportPosition(index),
+                    1,
+                    header.sectionSize(index),
+                    self.height(),
+                    self._table.left_padding(index),
+                    is_ticked=False,
+                )
+        painter.end()
+
+
+class GrantExpensesCard(CardPanel):
+    """Show a grant's expenses. ``edit_requested`` emits the expense on Enter, F2 or a click on its bar."""
+
+    edit_requested = Signal(object)
+
+    def __init__(
+        self, on_add: Callable[[], object], on_copy_last_year: Callable[[], object], on_import: Callable[[], object]
+    ) -> None:
+        super().__init__(margins=(1, 8, 1, 6), spacing=0)
+        self._detail: GrantDetail | None = None
+        self._tokens: dict[int, str] = {}
+        self.title, self.legend = label("", "sub"), Legend()
+        self.add_button = button(_("Expense"), "link", icon="plus", on=on_add, compact=True, tip=_("Add an expense"))
+        self.import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True)
+        self.carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True)
+        self.hint = label(_("Each expense is typed once, then shared between the actions."), "small", wrap=True)
+        self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
+        self.model = RowTableModel(self._build_columns(), parent=self)
+        self.table = RowTableView(self.model, row_height=_ROW_HEIGHT, lead=_LEAD, name=_("Expenses of the action"))
+        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
+        self.total = _ExpenseTotalRow(self.table)
+        self.add(
+            row(self.title, None, self.carry_button, self.import_button, self.add_button, margins=(_LEAD, 0, 8, 0)),
+            self.hint,
+            self.table,
+            self.total,
+            row(self.legend, margins=(_LEAD, 0, 8, 2)),
+        )
+        self.table.activated_row.connect(self.edit_requested)
+        self.table.edit_requested.connect(self.edit_requested)
+        self.table.clicked.connect(self._on_clicked)
+
+    def _format_amount(self, amount: Decimal) -> str:
+        return (
+            grants_text.format_grant_amount(amount, self._detail.row.currency) if self._detail and amount else NOTHING
+        )
+
+    def _format_label(self, cost: GrantExpenseRow) -> str:
+        is_multi_year = self._detail is not None and self._detail.row.year_from != self._detail.row.year_to
+        return f"{cost.year} · {cost.label}" if is_multi_year else cost.label
+
+    def _format_variance(self, cost: GrantExpenseRow) -> str:
+        detail = self._detail
+        is_gap = detail is not None and detail.uses_actual_cost and cost in detail.costs_to_explain
+        return (
+            grants_text.format_budget_variance(cost.own.planned, cost.own.kept, detail.row.currency)
+            if detail and is_gap
+            else ""
+        )
+
+    def _compute_amount_width(self) -> int:
+        """Return the column width for the longest amount, in pixels at 100 % zoom."""
+        detail, look = self._detail, theme.current()
+        amounts = [detail.actual_cost, detail.planned] if detail else []
+        for cost in detail.costs if detail else ():
+            amounts += (cost.paid, cost.own.kept, cost.own.planned)
+        metrics = QFontMetrics(theme.with_tabular_figures(look.font("bodym")))
+        longest = max((metrics.horizontalAdvance(self._format_amount(amount)) for amount in amounts), default=0)
+        return max(_AMOUNT_WIDTH, (longest + 2 * PADDING) * 100 // look.px(100) + 2)
+
+    def _build_columns(self) -> list[TableColumn]:
+        def build_amount_column(
+            key: str, title: Callable[[], str], get_amount: Callable[[GrantExpenseRow], Decimal], **more: object
+        ) -> TableColumn:
+            return TableColumn(
+                key=key,
+                title=title,
+                text=lambda cost: self._format_amount(get_amount(cost)),
+                value=get_amount,
+                align="right",
+                width=self._compute_amount_width(),
+                min_width=104,
+                **more,  # type: ignore[arg-type]
+            )
+
+        return [
+            TableColumn(
+                key="label",
+                title=lambda: _("Expense"),
+                text=self._format_label,
+                kind="strong",
+                stretch=2,
+                min_width=150,
+                width=160,
+            ),
+            build_amount_column("paid", lambda: _("Paid in all"), lambda cost: cost.paid, kind="muted"),
+            TableColumn(
+                key="shares",
+                title=lambda: _("Shared between the actions"),
+                text=_format_shares,
+                tip=_format_shares,
+                paint=self._paint_bar,
+                stretch=3,
+                min_width=110,
+                width=180,
+                sort=lambda cost: cost.own.percent,
+            ),
+            build_amount_column(
+                "kept",
+                lambda: _("Kept here"),
+                lambda cost: cost.own.kept,
+                kind="strong",
+                tone=lambda cost: "bad" if cost.twice else "",
+            ),
+            build_amount_column(
+                "planned",
+                lambda: _("Forecast"),
+                lambda cost: cost.own.planned,
+                kind="muted",
+                tip=self._format_variance,
+                tone=lambda cost: "warn" if self._format_variance(cost) else "",
+            ),
+        ]
+
+    def _paint_bar(self, painter: QPainter, cost: GrantExpenseRow, box: QRect) -> None:
+        look, total_percent = theme.current(), sum(share.percent for share in cost.shares)
+        others = (share for share in cost.shares if share is not cost.own)
+        parts = [
+            _build_bar_part(cost.own.percent, "accent"),
+            *(
+                _build_bar_part(share.percent, self._tokens.get(share.action_id, _OTHER_ACTION_COLORS[-1]))
+                for share in others
+            ),
+        ]
+        parts += [_build_bar_part(100 - total_percent, "neutral_fill")] * (total_percent < 100)
+        label_width = look.px(48)
+        bar = QRectF(box.left(), box.center().y() - 4, box.width() - label_width, 10)
+        badge_and_gauge_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
+        draw_elided_text(
+            painter,
+            look.font("small"),
+            "bad" if total_percent > 100 else "text",
+            grants_text.format_whole_percent(cost.own.percent),
+            QRect(box.right() - label_width + 10, box.top(), label_width, box.height()),
+        )
+
+    def _on_clicked(self, index: QModelIndex) -> None:
+        if self.model.columns[index.column()].key == "shares":
+            self.edit_requested.emit(self.model.row_at(index.row()))
+
+    def show_detail(self, detail: GrantDetail, *, can_write: bool) -> None:
+        """Show the expenses of a grant."""
+        self._detail, look = detail, theme.current()
+        names = {
+            share.action_id: share.action for cost in detail.costs for share in cost.shares if share is not cost.own
+        }
+        self._tokens = dict(zip(names, _OTHER_ACTION_COLORS[:_MAX_NAMED_ACTIONS], strict=False))
+        parts = [_build_bar_part(1, "accent", _("this action"))]
+        parts += (_build_bar_part(1, token, _elide(names[id_])) for id_, token in self._tokens.items())
+        parts += [_build_bar_part(1, _OTHER_ACTION_COLORS[-1], _("other actions"))] * (len(names) > _MAX_NAMED_ACTIONS)
+        if any(sum(share.percent for share in cost.shares) < 100 for cost in detail.costs):
+            parts.append(_build_bar_part(1, "neutral_fill", _("no action")))
+        self.legend.set_parts(parts)
+        self.title.setText(_("What the action cost") if detail.uses_actual_cost else _("What the action will cost"))
+        self.model.replace(detail.costs)
+        self.table.column_layout.set_columns(self._build_columns())
+        self.table.column_layout.fit()
+        self.table.setFixedHeight(
+            look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * min(len(detail.costs), _MAX_VISIBLE_ROWS) + 1
+        )
+        self.total.setFixedHeight(look.px(_ROW_HEIGHT))
+        self.total.texts = {
+            "label": _("Total"),
+            "kept": self._format_amount(detail.actual_cost),
+            "planned": self._format_amount(detail.planned),
+        }
+        self.total.setAccessibleName(", ".join(self.total.texts.values()))
+        self.total.update()
+        for widget in (self.table, self.total):
+            widget.setVisible(bool(detail.costs))
+        self.legend.setVisible(len(parts) > 1)
+        self.hint.setVisible(not detail.costs)
+        self.add_button.setVisible(can_write)
+        self.import_button.setVisible(can_write)
+        self.carry_button.setText(_("Take over {year}", year=str(detail.row.year_from - 1)))
+        self.carry_button.setVisible(can_write and detail.can_carry)
+
+
+def _format_shares(cost: GrantExpenseRow) -> str:
+    return ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares)
+
+
+def _elide(name: str) -> str:
+    return name if len(name) <= _MAX_NAME_LENGTH else name[: _MAX_NAME_LENGTH - 1] + "…"
+
+
+def _build_bar_part(value: int, token: str, text: str = "") -> badge_and_gauge_painting.BarPart:
+    return badge_and_gauge_painting.BarPart(value=value, token=token, text=text)

@@ -1,0 +1,223 @@
+"""Show a grant's progress steps and its cards for funding, narrative, deadline and dossier."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from PySide6.QtCore import Signal
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.rows import GrantDetail, GrantRow
+from secretariat.features.grants.rows.dossier import DossierDocumentRow, GrantDossier
+from secretariat.features.grants.rules import PAYMENT_STEPS, GrantStepKind
+from secretariat.features.grants.rules.dossier_documents_and_questions import (
+    STORY_KEY,
+    DocumentReadiness,
+    GrantDocumentKind,
+)
+from secretariat.features.grants.text.dossier_checklist import format_document_readiness
+from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.charts import Legend, StackBar
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.inspector_items import EntryList, ListEntry, WrappedEntryButton
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
+
+_MARGINS = (16, 10, 16, 12)
+
+
+def build_grant_progress_steps(grant: GrantRow) -> list[ProgressStep]:
+    """Build the six steps of a grant's progress rail, each with its date or amount."""
+    return [
+        _build_payment_step(grant, kind) if kind in PAYMENT_STEPS else _build_dated_step(grant, kind)
+        for kind in GrantStepKind
+    ]
+
+
+def _get_step_state(grant: GrantRow, kind: GrantStepKind, *, is_done: bool) -> StepState:
+    return "done" if is_done else "current" if kind is grant.current else "later"
+
+
+def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
+    step, today = grant.step(kind), grant.today
+    due_on = grant.report_due_on if kind is GrantStepKind.REPORT and grant.granted else step.due_on
+    detail = locale_formatting.format_short_day_month(step.done_on, today) if step.done_on else ""
+    if not detail and due_on and not grant.is_over:
+        detail = _("no later than {day}", day=locale_formatting.format_short_day_month(due_on, today))
+    elif not detail and kind is GrantStepKind.CONVENTION and grant.granted and not grant.needs_convention:
+        detail = _("not required")
+    return ProgressStep(
+        key=kind, name=_(kind.label), detail=detail, state=_get_step_state(grant, kind, is_done=bool(step.done_on))
+    )
+
+
+def _build_payment_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
+    instalments = [instalment for instalment in grant.instalments if instalment.kind is kind]
+    received = [instalment.amount for instalment in instalments if instalment.done_on and instalment.amount]
+    name, awaited = _(kind.label), sum(instalment.amount or 0 for instalment in instalments)
+    if len(instalments) > 1:
+        name = _("Advances {count} of {all}", count=len(received), all=len(instalments))
+    if kind is GrantStepKind.BALANCE and not instalments:
+        awaited = max(0, grant.awaited - sum(advance.amount or 0 for advance in grant.advances if not advance.done_on))
+    amount = sum(received) or awaited
+    detail = grants_text.format_grant_amount(amount, grant.currency) if amount else ""
+    is_done = len(received) == len(instalments) and bool(
+        received or (grant.received and not grant.awaited + grant.unrecorded_amount)
+    )
+    return ProgressStep(
+        key=kind,
+        name=name,
+        detail=_("{amount} came", amount=detail) if received else detail,
+        state=_get_step_state(grant, kind, is_done=is_done),
+    )
+
+
+def build_readiness_pill(document: DossierDocumentRow) -> badge_and_gauge_painting.PillSpec:
+    """Build the status badge of a dossier document."""
+    styles = {
+        DocumentReadiness.READY: ("ok", "done"),
+        DocumentReadiness.AWAITED: ("warn", "part"),
+        DocumentReadiness.MISSING: ("bad", "wait"),
+    }
+    tone, sign = styles.get(document.readiness, ("warn", "act"))
+    return badge_and_gauge_painting.PillSpec(text=format_document_readiness(document), tone=tone, sign=sign)
+
+
+def _build_entry(document: DossierDocumentRow) -> ListEntry:
+    return ListEntry(
+        title=document.title,
+        detail=document.detail,
+        pills=(build_readiness_pill(document),),
+        icon="file",
+        tip="\n".join(document.lacks),
+    )
+
+
+class FundingSourcesCard(CardPanel):
+    """Show the funding sources of a grant's action (« Qui la paie »)."""
+
+    def __init__(self) -> None:
+        super().__init__(margins=_MARGINS, spacing=6)
+        self.sentence, self.bar, self.legend = ElidedLabel("", "small"), StackBar(), Legend()
+        self.add(row(label(_("Who pays for it"), "sub"), None, self.sentence), self.bar, self.legend)
+
+    def show_detail(self, detail: GrantDetail) -> None:
+        """Show how the cost is split between the grant, other funders and the association's own funds."""
+        grant = detail.row
+        grant_amount = grant.received + grant.awaited + grant.unrecorded_amount if grant.granted else grant.asked
+        parts = [
+            badge_and_gauge_painting.BarPart(
+                value=float(amount),
+                token=token,
+                text=template.format(amount=grants_text.format_grant_amount(amount, grant.currency)),
+            )
+            for amount, token, template in (
+                (grant.received, "ok_fill", _("{amount} came")),
+                (grant.unrecorded_amount, "warn_fill", _("{amount} not noted")),
+                (
+                    grant_amount - grant.received - grant.unrecorded_amount,
+                    "info_fill",
+                    _("{amount} to come") if grant.granted else _("{amount} asked for"),
+                ),
+                (detail.co_funding_total, "plum_fill", _("{amount} from others")),
+                (
+                    detail.cost - grant_amount - detail.co_funding_total,
+                    "neutral_fill",
+                    _("{amount} from our own funds"),
+                ),
+            )
+            if amount > 0
+        ]
+        self.bar.set_parts(parts, sentence=", ".join(part.text for part in parts))
+        self.legend.set_parts(parts)
+        self.sentence.setText(grants_text.format_funder_share(detail))
+
+
+class GrantNarrativeCard(CardPanel):
+    """Show a grant's narrative report (« Récit de l'action »)."""
+
+    def __init__(self, edit: Callable[[], object]) -> None:
+        super().__init__(margins=_MARGINS, spacing=4)
+        self.origin, self.text = label("", "small"), label("", wrap=True)
+        self.edit_button = button(_("Read it over"), "link", icon="edit", on=edit, compact=True)
+        self.add(row(label(_("Story of the action"), "sub"), self.origin, None, self.edit_button), self.text)
+
+    def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+        """Show the dossier's narrative, and say if it was proposed from the figures."""
+        is_proposed = dossier.story and dossier.story != dossier.detail.answers.get(STORY_KEY)
+        self.origin.setText(_("proposed from the figures") if is_proposed else "")
+        self.text.setText(dossier.story or _("Say in a few lines what was done."))
+        self.edit_button.setVisible(can_write)
+
+
+class GrantDeadlineCard(CardPanel):
+    """Show the due date of the financial report and how it is computed."""
+
+    def __init__(self) -> None:
+        super().__init__(margins=_MARGINS, spacing=4)
+        self.day, self.explanation, self.calculation = (
+            label("", role, wrap=True) for role in ("strong", "small", "small")
+        )
+        self.more = button(_("See how it is counted"), "link", on=self._toggle_calculation, compact=True)
+        self.add(row((self.day, 1), self.more), self.explanation, self.calculation)
+        self.calculation.hide()
+
+    def _toggle_calculation(self) -> None:
+        self.calculation.setVisible(self.calculation.isHidden())
+
+    def show_detail(self, detail: GrantDetail) -> None:
+        """Show when the grant report is due and how that date is calculated."""
+        self.day.setText(locale_formatting.format_long_date(detail.row.report_due_on).capitalize())
+        self.explanation.setText(grants_text.format_report_deadline(detail))
+        self.calculation.setText("\n".join(grants_text.format_deadline_calculation(detail.row)))
+
+
+class GrantDossierCard(CardPanel):
+    """List the documents of a dossier (« Le dossier »). ``chosen`` emits the kind that was clicked."""
+
+    chosen = Signal(object)
+
+    def __init__(self, on_sent: Callable[[], object]) -> None:
+        super().__init__(margins=_MARGINS, spacing=8)
+        self.count, self.entries = label("", "small"), EntryList(spacing=8, line=WrappedEntryButton)
+        self.sent_button = button(_("Sent on…"), "link", icon="send", on=on_sent, compact=True)
+        self._documents: tuple[DossierDocumentRow, ...] = ()
+        self.copy = label("", "small", wrap=True)
+        self.add(
+            row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
+        )
+
+    def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+        """List the required documents with their readiness, or show the sending date once sent."""
+        self._documents, connected_count = dossier.required_documents, len(self.entries.lines())
+        ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
+        self.count.setText(
+            ngettext("{count} paper of {all}", "{count} papers of {all}", ready, all=len(self._documents))
+        )
+        self.entries.set_entries([_build_entry(document) for document in self._documents])
+        for index, entry_line in enumerate(self.entries.lines()[connected_count:], connected_count):
+            entry_line.clicked.connect(partial(self._on_entry_clicked, index))
+        sent_on = dossier.detail.row.step(dossier.step).done_on
+        saved_names = [
+            file.name
+            for file in dossier.detail.files
+            if (file.step, file.paper) == (dossier.step, GrantDocumentKind.DOSSIER)
+        ]
+        self.copy.setText(
+            _("“{name}” is kept as it left, among the files.", name=saved_names[-1])
+            if saved_names
+            else _("It has left: there is nothing more to gather.")
+        )
+        self.copy.setVisible(sent_on is not None)
+        for part in (self.count, self.entries):
+            part.setVisible(sent_on is None)
+        text = _("Dossier sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Sent on…")
+        self.sent_button.setText(text)
+        self.sent_button.setEnabled(can_write)
+
+    def _on_entry_clicked(self, index: int, _checked: bool = False) -> None:
+        self.chosen.emit(self._documents[index].kind)

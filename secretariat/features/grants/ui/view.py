@@ -1,0 +1,457 @@
+"""Show the list of grants beside the selected grant, or one at a time in a narrow window."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.routes import MemberRoute
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.rows import GrantBankLine, GrantExpenseRow, GrantRow, GrantsOverview, GrantStepRow
+from secretariat.features.grants.rows.dossier import GrantDossier
+from secretariat.features.grants.rules import PAYMENT_STEPS, GrantStatus, GrantStepKind
+from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.ui import application_and_step_forms, grant_detail_cards
+from secretariat.features.grants.ui.attachments import GrantFilesDialog, get_position_below, show_document_kind_menu
+from secretariat.features.grants.ui.expense_form import open_expense_form
+from secretariat.features.grants.ui.expense_table import GrantExpensesCard
+from secretariat.features.grants.ui.grant_list import WIDTH, GrantList
+from secretariat.features.grants.ui.questionnaire_and_report_forms import (
+    open_grant_answers_form,
+    open_grant_narrative_form,
+)
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    button,
+    column,
+    divider_line,
+    icon_button,
+    make_stack,
+    row,
+    shortcut_hint,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+
+_NARROW_WIDTH, _SIDE_WIDTH = 1240, 320
+_MAX_WIDGET_WIDTH = 16_777_215
+
+
+class GrantsView(Page):
+    """Show the « Financements » section of the dues page. Emits ``arranged`` when its layout changes."""
+
+    arranged = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context, self._can_write = context, not context.opened.store.is_read_only
+        self.overview: GrantsOverview | None = None
+        self.dossier: GrantDossier | None = None
+        self._selected_id: int | None = None
+        self._pending_id: int | None = None
+        self._is_narrow, self._is_entered = False, False
+        self.list = GrantList(self.new_record)
+        self.list.setFixedWidth(theme.current().px(WIDTH))
+        self.detail = wrap_layout(
+            column(self._build_header(), divider_line(), (ScrollColumn(self._build_body()), 1), spacing=0)
+        )
+        self._right = make_stack(Panel("window"), self.detail)
+        self.first_grant_button = button(_("New request"), "primary", icon="plus", on=self.new_record)
+        hint = _("Follow each one from the request to the last euro: its dates, its money, its dossier.")
+        empty = make_centred_panel(EmptyState("folder", _("No subsidy yet"), hint, [self.first_grant_button]), "window")
+        self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
+        self.setLayout(column(self._stack))
+        for create_button in (self.first_grant_button, self.list.create_button):
+            create_button.setEnabled(self._can_write)
+        self.list.table.current_changed.connect(self._on_current_changed)
+        self.list.table.activated_row.connect(self.open_selected)
+        self.list.table.clicked.connect(self._enter_if_narrow)
+        self.list.table.edit_requested.connect(self.edit_record)
+        self.list.model.shown_changed.connect(self._ensure_selection)
+        self.steps.chosen.connect(self.open_step)
+        self.costs.edit_requested.connect(self.edit_expense)
+        self.dossier_card.chosen.connect(self._open_document)
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            QShortcut(
+                QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
+            ).setAutoRepeat(False)
+        FileDropOverlay(
+            self.detail, lambda: self.row.title if self.row and self._can_write else "", self._on_files_dropped
+        )
+        self.live = LiveQuery(self, context, lambda app: app.grants.overview(), self._show_overview)
+        self.detail_query = LiveQuery(self, context)
+
+    def _build_header(self) -> QWidget:
+        self.back = icon_button("back", _("Back to the list"), on=self.on_escape)
+        self.title, self.about, self.pill = ElidedLabel("", "title"), ElidedLabel("", "small"), Pill()
+        self.files = button("", icon="folder", on=self.open_files)
+        self.prepare = button(
+            _("Prepare the dossier"),
+            "primary",
+            icon="folder",
+            on=self.open_dossier,
+            tip=shortcut_hint(_("Prepare the dossier"), "Ctrl+Return"),
+        )
+        self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), ProgressStepper()
+        head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
+        titles = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
+        head.add(row(self.back, (titles, 1), self.files, self.prepare, self.more), self.steps)
+        self.back.hide()
+        return head
+
+    def _build_body(self) -> QWidget:
+        self.strips: list[ResultStrip] = []
+        self._warnings_layout, self.unlinked_strip = column(), ResultStrip("info")
+        self.link_button = button(_("Tie it to this subsidy"), "link", on=self._link_bank_line, compact=True)
+        self.unlinked_strip.add_action(self.link_button)
+        self.renew_button = button("", icon="copy", on=self.repeat_record)
+        self.costs, self.payers = (
+            GrantExpensesCard(self.add_expense, self._copy_last_year_expenses, self.import_expenses),
+            grant_detail_cards.FundingSourcesCard(),
+        )
+        self.story, self.deadline = (
+            grant_detail_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY)),
+            grant_detail_cards.GrantDeadlineCard(),
+        )
+        self.dossier_card = grant_detail_cards.GrantDossierCard(self.open_sent_date_form)
+        self._side = wrap_layout(column(self.deadline, self.dossier_card, None, spacing=12))
+        self._side.setFixedWidth(theme.current().px(_SIDE_WIDTH))
+        self._main = column(
+            self._warnings_layout,
+            self.unlinked_strip,
+            row(self.renew_button, None),
+            self.costs,
+            self.payers,
+            self.story,
+            None,
+            spacing=12,
+        )
+        self._columns = row((self._main, 1), self._side, spacing=12)
+        body = Panel("window", margins=(24, 12, 16, 12))
+        body.add(self._columns)
+        return body
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Switch between side-by-side columns and a single column according to the width."""
+        super().resizeEvent(event)
+        look = theme.current()
+        if (is_narrow := self.width() < look.px(_NARROW_WIDTH)) != self._is_narrow:
+            self._is_narrow = is_narrow
+            for part, width in ((self.list, WIDTH), (self._side, _SIDE_WIDTH)):
+                part.setMinimumWidth(0 if is_narrow else look.px(width))
+                part.setMaximumWidth(_MAX_WIDGET_WIDTH if is_narrow else look.px(width))
+            (self._columns if is_narrow else self._main).removeWidget(self._side)
+            (self._main if is_narrow else self._columns).insertWidget(3 if is_narrow else 1, self._side)
+            self._arrange()
+
+    def _arrange(self) -> None:
+        self.back.setVisible(self._is_narrow)
+        self._right.setVisible(not self._is_narrow or self._is_entered)
+        self.list.setVisible(not self.is_alone)
+        self.arranged.emit()
+
+    @property
+    def is_alone(self) -> bool:
+        """Return whether one grant fills the view, with the list hidden."""
+        return self._is_narrow and self._is_entered
+
+    # Loading
+
+    @property
+    def row(self) -> GrantRow | None:
+        """Return the grant that is shown, or None if it is no longer the selected one."""
+        return self.dossier.detail.row if self.dossier and self.dossier.detail.row.id == self._selected_id else None
+
+    def _show_overview(self, overview: GrantsOverview) -> None:
+        self.overview = overview
+        self._stack.setCurrentIndex(0 if overview.rows else 1)
+        self.list.show_overview(overview)
+        if self._pending_id is not None and self.list.table.select_id(self._pending_id):
+            self._pending_id = None
+            self.open_selected()
+        self._ensure_selection()
+        self._show_unlinked_line()
+
+    def _ensure_selection(self) -> None:
+        if self.list.table.current_row() is None and (visible_rows := self.list.table.shown_rows()):
+            self.list.table.select_id(visible_rows[0].id)
+        self._on_current_changed(self.list.table.current_row())
+
+    def show_grant(self, subsidy_id: int) -> None:
+        """Reload the list, then select and open a grant."""
+        self.list.search.clear()
+        self._pending_id = subsidy_id
+        self.live.reload()
+
+    def _on_current_changed(self, chosen: GrantRow | None) -> None:
+        if chosen is None and self._selected_id is not None and self.list.model.line_of(self._selected_id) < 0:
+            self._clear_detail()
+        elif chosen is not None and chosen.id != self._selected_id:
+            self._selected_id = chosen.id
+            self.detail_query.set_query(
+                lambda app: app.grants.dossier(chosen.id), self._show, on_refused=self._clear_detail
+            )
+
+    def _clear_detail(self, _error: object = None) -> None:
+        self.detail_query.clear()
+        self._selected_id, self.dossier, self._is_entered = None, None, False
+        self._right.setCurrentIndex(0)
+        self._arrange()
+
+    def _show(self, dossier: GrantDossier) -> None:
+        self.dossier, detail, grant = dossier, dossier.detail, dossier.detail.row
+        status_text, tone = grants_text.format_grant_status(grant)
+        if grant.standing is GrantStatus.TO_RENDER:
+            status_text = _("To render {when}", when=status_text)
+        self.title.setText(grant.title)
+        self.about.setText(grants_text.format_grant_subtitle(grant))
+        self.pill.set_state(
+            status_text[:1].upper() + status_text[1:], tone, {"ok": "done", "neutral": ""}.get(tone, "act")
+        )
+        self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
+        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(grant))
+        warnings = list(grants_text.iter_grant_warnings(detail))
+        while len(self.strips) < len(warnings):
+            self.strips.append(ResultStrip())
+            self._warnings_layout.addWidget(self.strips[-1])
+        for index, strip in enumerate(self.strips):
+            strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
+        self.renew_button.setText(_("Ask again for {year}", year=str(grant.year_to + 1)))
+        self.renew_button.setVisible(self._can_write and bool(grant.refusal))
+        self.costs.show_detail(detail, can_write=self._is_editable)
+        self.payers.show_detail(detail)
+        self.story.show_dossier(dossier, can_write=self._is_editable)
+        self.deadline.show_detail(detail)
+        self.dossier_card.show_dossier(dossier, can_write=self._can_write)
+        self.payers.setVisible(not grant.refusal)
+        self.story.setVisible(bool(grant.granted))
+        self.deadline.setVisible(bool(grant.granted) and not grant.step(GrantStepKind.REPORT).done_on)
+        self._show_unlinked_line()
+        self._right.setCurrentIndex(1)
+
+    @property
+    def _is_editable(self) -> bool:
+        return self._can_write and self.row is not None and self.row.standing is not GrantStatus.SETTLED
+
+    def _find_unlinked_line(self) -> GrantBankLine | None:
+        """Return the latest unlinked bank line that could be a payment of this grant, or None."""
+        if (grant := self.row) is None or self.overview is None or not self._can_write:
+            return None
+        since = grant.step(GrantStepKind.DECISION).done_on or grant.today
+        return next(
+            (
+                bank_line
+                for bank_line in self.overview.unlinked_lines[::-1]
+                if bank_line.amount <= grant.awaited and bank_line.on >= since
+            ),
+            None,
+        )
+
+    def _show_unlinked_line(self) -> None:
+        if (bank_line := self._find_unlinked_line()) is None or self.row is None:
+            self.unlinked_strip.set_result("info", "")
+        else:
+            message = _(
+                "{amount} came to the bank on {day}, for no subsidy yet",
+                day=format_date(bank_line.on),
+                amount=grants_text.format_grant_amount(bank_line.amount, self.row.currency),
+            )
+            self.unlinked_strip.set_result("info", message, bank_line.text)
+
+    # Called by the dues page
+
+    def activate(self) -> None:
+        """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
+        is_empty = self._stack.currentIndex()
+        (self.first_grant_button if is_empty else self.steps if self.list.isHidden() else self.list.table).setFocus()
+
+    def open_selected(self) -> None:
+        """Open the selected grant and move the focus to it."""
+        if self.list.table.current_row() is not None:
+            self._is_entered = True
+            self._arrange()
+            self.detail_query.call_when_loaded(self.steps.setFocus)
+
+    def _enter_if_narrow(self) -> None:
+        if self._is_narrow:
+            self.open_selected()
+
+    def on_escape(self) -> None:
+        """Return from the open grant to the list, or clear the search if already there."""
+        if not self._is_entered:
+            self.list.search.clear()
+        self._is_entered = False
+        self._arrange()
+        self.activate()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [widget for widget in (self.list.table, self.steps, self.costs, self.dossier_card) if widget.isVisible()]
+
+    def new_record(self) -> None:
+        """Open the form for a new grant, if the user may write."""
+        if self.overview is not None and self._can_write:
+            application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
+
+    def edit_record(self) -> None:
+        """Edit the selected expense if the costs table has focus, otherwise the grant."""
+        if self.costs.table.hasFocus():
+            self.edit_expense(self.costs.table.current_row())
+        elif self.overview is not None and self._is_editable:
+            application_and_step_forms.open_grant_form(self, self.overview, self.row, self.show_grant)
+
+    def repeat_record(self) -> None:
+        self._run_on_grant(lambda service, id_: service.renew_grant(id_), self.show_grant)
+
+    # Actions
+
+    def _run_on_grant(self, call: Callable[[Any, int], Any], on_done: Callable[[Any], object] | None = None) -> None:
+        if (grant := self.row) is not None and self._can_write:
+            service = self.context.opened.grants
+            act(self.context, lambda _progress: call(service, grant.id), on_done=on_done, owner=self)
+
+    def _copy_last_year_expenses(self) -> None:
+        self._run_on_grant(lambda service, id_: service.copy_last_year_expenses(id_))
+
+    def import_expenses(self) -> None:
+        """Ask for a spreadsheet and import its expenses into the selected grant."""
+        kinds = [(_("Tables of expenses"), "*.xlsx *.ods *.csv")]
+        if self._is_editable and (file := self.context.ask_open(self, _("Expenses of the action"), kinds)):
+            self._run_on_grant(lambda service, id_: service.import_expenses(id_, file))
+
+    def _show_menu(self, position: QPoint, actions: Sequence[tuple[str, Callable[[], object]]]) -> QMenu:
+        menu = PlainMenu(self)
+        menu.aboutToHide.connect(menu.deleteLater)
+        for text, call in actions:
+            menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+        menu.popup(position)
+        return menu
+
+    def _show_more(self) -> None:
+        if self.dossier is None:
+            return
+        party_id, actions = self.dossier.detail.party_id, []
+        actions += [(_("Change the subsidy"), self.edit_record)] * self._is_editable
+        actions += [(self.renew_button.text(), self.repeat_record)] * self._can_write
+        actions += [(_("Record of the funder"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(
+            party_id
+        )
+        actions.append((_("Export the list…"), self.export_rows))
+        actions += [
+            (_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))
+        ] * self._can_write
+        self._show_menu(get_position_below(self.more), actions)
+
+    def open_step(self, key: str) -> None:
+        """Open the form of a grant step. If advances exist, first ask which one to open."""
+        if (grant := self.row) is None or not self._can_write:
+            return
+        kind = GrantStepKind(key)
+        if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
+            self.context.notify(_("Nothing is granted yet: first note the decision of the funder."), kind="refused")
+        elif kind not in PAYMENT_STEPS:
+            application_and_step_forms.open_grant_step_form(self, grant, kind)
+        elif kind is GrantStepKind.BALANCE or not grant.advances:
+            self._open_instalment(grant.step(kind))
+        else:
+            actions = [
+                (_format_instalment(grant, advance), partial(self._open_instalment, advance))
+                for advance in grant.advances
+            ]
+            actions.append((_("Another advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
+            self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
+
+    def _open_instalment(self, step: GrantStepRow, line_id: int | None = None) -> None:
+        if self.row is not None and self.overview is not None:
+            application_and_step_forms.open_grant_instalment_form(
+                self, self.row, step, self.overview.unlinked_lines, line_id
+            )
+
+    def _link_bank_line(self) -> None:
+        if (grant := self.row) is not None and (bank_line := self._find_unlinked_line()) is not None:
+            is_last = bank_line.amount == grant.awaited or grant.current is GrantStepKind.BALANCE
+            awaited = next(
+                (advance for advance in grant.advances if not advance.done_on), GrantStepRow(kind=GrantStepKind.ADVANCE)
+            )
+            self._open_instalment(grant.step(GrantStepKind.BALANCE) if is_last else awaited, bank_line.id)
+
+    def open_sent_date_form(self) -> None:
+        """Open the form that records when the dossier was sent, which alone completes the step."""
+        if self.row is not None:
+            application_and_step_forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
+
+    def add_expense(self) -> None:
+        """Open the form for a new expense, or first offer a share of another action's expense."""
+        if self.dossier is None or not self.dossier.detail.other_costs:
+            self.edit_expense(None)
+            return
+        actions = [
+            (_("A share of “{label}”, {year}", label=cost.label, year=str(cost.year)), partial(self.edit_expense, cost))
+            for cost in self.dossier.detail.other_costs
+        ]
+        self._show_menu(
+            get_position_below(self.costs.add_button),
+            [(_("A new expense…"), partial(self.edit_expense, None)), *actions],
+        )
+
+    def edit_expense(self, cost: GrantExpenseRow | None) -> None:
+        """Open the form of an expense, unless a dialog is already open (after a double click)."""
+        if self._is_editable and self.dossier and self.overview and not QApplication.activeModalWidget():
+            open_expense_form(self, self.dossier.detail, self.overview.actions, cost)
+
+    def _open_document(self, document_kind: GrantDocumentKind) -> None:
+        if self.dossier is not None and self._is_editable and document_kind is GrantDocumentKind.STORY:
+            open_grant_narrative_form(self, self.dossier)
+        elif (
+            self.dossier is not None
+            and self._is_editable
+            and document_kind is GrantDocumentKind.FORM
+            and self.dossier.documents[0].lacks
+        ):
+            open_grant_answers_form(self, self.dossier)
+        else:
+            self.open_dossier(document_kind)
+
+    def open_dossier(self, document_kind: GrantDocumentKind = GrantDocumentKind.FORM) -> None:
+        """Open the dialog that prepares the grant's dossier, with a document selected."""
+        from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+
+        if self.dossier is not None and self.row is not None:
+            GrantDossierDialog(
+                self, self.dossier, self.open_sent_date_form, document_kind or GrantDocumentKind.FORM
+            ).open()
+
+    def open_files(self) -> None:
+        """Open the dialog that lists the grant's files."""
+        if self.dossier is not None:
+            GrantFilesDialog(self, self.context, self.dossier.detail).open()
+
+    def _on_files_dropped(self, paths: Sequence[Path]) -> None:
+        if self.dossier is not None:
+            show_document_kind_menu(
+                self.context, self, self.dossier.detail, self.dossier.step, get_position_below(self.files), paths
+            )
+
+
+def _format_instalment(grant: GrantRow, step: GrantStepRow) -> str:
+    amount = grants_text.format_grant_amount(step.amount or grant.awaited, grant.currency)
+    day = step.done_on or step.due_on
+    text = _("{amount} came", amount=amount) if step.done_on else _("{amount} to come", amount=amount)
+    return f"{text} · {format_short_date(day)}" if day else text

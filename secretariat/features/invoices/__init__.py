@@ -1,0 +1,12 @@
+"""Issue invoices and credit notes for dues."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("dues",),
+    is_optional=True,
+    title=N_("Invoices"),
+    summary=N_("Issue numbered invoices and credit notes for dues."),
+)

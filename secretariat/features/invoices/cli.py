@@ -1,0 +1,168 @@
+"""Define the invoice commands: invoices list, issue, credit, print, penalty."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import EUR, get_currency
+from secretariat.features.dues.cli.dues import find_due_by_reference
+from secretariat.features.dues.commands import CreditInvoice, IssueInvoices
+from secretariat.features.dues.rules.invoice_tax import RECOVERY_FEE, Taxation, compute_late_penalty
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.dues.rows.invoices import InvoiceRow
+
+_RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``invoices`` subcommands."""
+    invoices = add_command_group(commands, "invoices", _("invoices and credit notes"))
+    list_parser = add_command(
+        invoices, "list", list_invoices, _("all of them, in the order of their issue"), has_json=True
+    )
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    issue_parser = add_command(
+        invoices, "issue", issue_invoices, _("give dues their invoices, dated today"), has_json=True
+    )
+    issue_parser.add_argument("references", nargs="+", metavar="COT-…")
+    issue_parser.add_argument(
+        "--tax", choices=[taxation.value for taxation in Taxation], help=_("that of the last one by default")
+    )
+    issue_parser.add_argument("--order", default="", metavar="TEXT", help=_("Member’s order number"))
+    credit_parser = add_command(
+        invoices, "credit", credit_invoice, _("cancel an invoice by a credit note"), has_json=True
+    )
+    credit_parser.add_argument("--reason", required=True, metavar="TEXT")
+    print_parser = add_command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
+    penalty_parser = add_command(
+        invoices, "penalty", show_late_penalty, _("work out what being late costs today; nothing is recorded")
+    )
+    penalty_parser.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in hundredths"))
+    for parser in (print_parser, penalty_parser):
+        parser.add_argument("--json", action="store_true")
+    for parser in (credit_parser, print_parser, penalty_parser):
+        parser.add_argument("number", metavar="FAC-…")
+    print_parser.add_argument("target", metavar="TARGET.pdf")
+    print_parser.add_argument(
+        "--updated", action="store_true", help=_("with the payments received since it was issued")
+    )
+
+
+def list_invoices(context: CommandContext, arguments: Any) -> None:
+    """Print the invoices and credit notes, optionally of one year."""
+    rows = context.app.dues.invoices().rows
+    _echo_invoices(context.app, [row.id for row in rows if arguments.year in (None, row.issued_on.year)], arguments)
+
+
+def issue_invoices(context: CommandContext, arguments: Any) -> None:
+    """Issue invoices for the given dues. A due that is already invoiced keeps its invoice."""
+    from secretariat.features.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
+
+    app = context.app
+    dues = [find_due_by_reference(app, reference) for reference in arguments.references]
+    due_ids = tuple(due.id for due in dues)
+    taxation = arguments.tax or next((row.taxation for row in reversed(app.dues.invoices().rows)), None)
+    if taxation is None:
+        raise UserError(N_("Say with --tax how dues are taxed: your accountant knows."))
+    command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
+    _echo_invoices(app, app.dues.issue_invoices(command), arguments)
+    if warning := format_undeliverable_invoice_warning(dues, app.dues.invoices(), command.taxation):
+        echo_error(warning)
+
+
+def credit_invoice(context: CommandContext, arguments: Any) -> None:
+    """Cancel an invoice with a credit note."""
+    command = CreditInvoice(id=_find_invoice(context.app, arguments.number).id, reason=arguments.reason)
+    _echo_invoices(context.app, (context.app.dues.credit_invoice(command),), arguments)
+
+
+def print_invoice(context: CommandContext, arguments: Any) -> None:
+    """Write an invoice or a credit note as a PDF."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    invoice = _find_invoice(context.app, arguments.number)
+    context.app.dues_letters.write_invoice(invoice.id, target, ConsoleProgress(), is_updated=arguments.updated)
+    echo_saved(target, as_json=arguments.json)
+
+
+def show_late_penalty(context: CommandContext, arguments: Any) -> None:
+    """Print the late penalty on an invoice's balance since its due date. Nothing is recorded."""
+    app, invoice = context.app, _find_invoice(context.app, arguments.number)
+    if not _RATE.fullmatch(arguments.rate):
+        raise UserError(N_("Type the rate as a number, for example 12.15."))
+    (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.due_id)
+    if not (invoice.is_active and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
+        raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
+    currency_unit = get_currency(app.dues.invoices().currency)
+    amount = compute_late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
+    if arguments.json:
+        echo_json(
+            {
+                "owed": due.balance,
+                "days": days,
+                "penalty": amount,
+                "fee": RECOVERY_FEE if currency_unit is EUR else None,
+            }
+        )
+        return
+    echo(
+        _(
+            "Penalty on {owed} since {day}: {amount}",
+            owed=format_money(due.balance, currency_unit),
+            day=format_short_date(invoice.due_on),
+            amount=format_money(amount, currency_unit),
+        )
+    )
+    if currency_unit is EUR:
+        echo(
+            _(
+                "A professional also owes {amount} for the costs of recovery.",
+                amount=format_money(RECOVERY_FEE, currency_unit),
+            )
+        )
+
+
+def _find_invoice(app: Application, number: str) -> InvoiceRow:
+    invoice = next((row for row in app.dues.invoices().rows if row.number == number.strip().upper()), None)
+    if invoice is None:
+        raise NotFoundError(N_("No invoice has the number “{number}”: look at “invoices list”."), number=number)
+    return invoice
+
+
+def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None:
+    book, wanted_ids = app.dues.invoices(), set(ids)
+    rows = [row for row in book.rows if row.id in wanted_ids]
+    if arguments.json:
+        echo_json_rows(
+            rows,
+            "number issued_on due_on name taxation net tax total order=order_reference cancels cancelled_by reason",
+        )
+        return
+    echo_table(
+        (pgettext("books", "Voucher"), _("Date"), _("Member"), _("Total"), pgettext("books", "Cancels")),
+        [
+            (
+                row.number,
+                format_short_date(row.issued_on),
+                row.name,
+                format_money(-row.total if row.cancels else row.total, book.currency),
+                row.cancels,
+            )
+            for row in rows
+        ],
+    )

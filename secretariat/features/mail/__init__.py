@@ -1,0 +1,5 @@
+"""Manage the association's mail: templates, outbox and delivery records."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(package=__name__, depends_on=("association", "members"))

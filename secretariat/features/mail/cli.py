@@ -1,0 +1,266 @@
+"""Define the mailing commands: mail list, show, send, post, again, report, refusals, account."""
+
+from __future__ import annotations
+
+import getpass
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_positive_int,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.credentials import save_password
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date, format_time
+from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.features.mail.rows import MailingRow, MessageRow
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.newsletter import cli as newsletter
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.newsletter.rows import EndedConsent
+
+_MAX_REPORT_BYTES = 10_000_000
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``mail`` subcommands."""
+    mail = add_command_group(commands, "mail", _("what is written to people"))
+    list_parser = add_command(mail, "list", list_mailings, _("what was written, the latest first"), has_json=True)
+    list_parser.add_argument("--search", default="", metavar="TEXT", help=_("a title or a reader"))
+    show_parser = add_command(mail, "show", show_mailing, _("who was written to, and what became of it"), has_json=True)
+    send_parser = add_command(mail, "send", send_queued_mail, _("send the e-mails that are due"), has_json=True)
+    send_parser.add_argument("--dry-run", action="store_true", help=_("only tell what would leave"))
+    post_parser = add_command(mail, "post", mark_as_sent, _("note that letters were posted, or drafts sent"))
+    post_parser.add_argument(
+        "--on", default="", metavar=_("DATE"), help=_("the day on which they left, instead of today")
+    )
+    resend_parser = add_command(
+        mail, "again", send_again, _("write again to those whose address was corrected"), has_json=True
+    )
+    resend_parser.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
+    resend_parser.add_argument("--letters", default="", metavar="TARGET.pdf", help=_("print those that go by post"))
+    for parser in (show_parser, post_parser, resend_parser):
+        parser.add_argument("mailing", metavar=_("NUMBER"), type=parse_positive_int)
+    report = add_command(mail, "report", read_report, _("read a failure report, or who wants no more letters"))
+    report.add_argument("file", metavar="REPORT.eml")
+    newsletter.add_commands(mail)
+    add_command(mail, "refusals", read_bounces, _("read the failure reports in the mailbox"), has_json=True)
+    account = add_command(mail, "account", set_up_mail_account, _("try an address to send from, and keep it"))
+    account.add_argument("address", metavar=_("ADDRESS"))
+    account.add_argument("--name", default="", help=_("the name that readers see"))
+    account.add_argument("--server", default="", help=_("the outgoing server, where it is not found"))
+    account.add_argument("--refusals", action="store_true", help=_("have the failure reports read in this mailbox"))
+
+
+def list_mailings(context: CommandContext, arguments: Any) -> None:
+    """Print the mailings, newest first."""
+    rows = context.app.outbox.mailings(arguments.search)
+    if arguments.json:
+        echo_json_rows(
+            rows, "id kind title sender created_at created_by held_until is_paused reader_count emails letters"
+        )
+        return
+    zone = context.app.zone
+    echo_table(
+        ("n°", _("Date"), _("Title"), _("Readers"), _("State")),
+        [
+            (
+                row.id,
+                format_short_date(row.created_at.astimezone(zone).date()),
+                row.title,
+                row.reader_count,
+                _format_state_counts(row),
+            )
+            for row in rows
+        ],
+    )
+
+
+def _format_state_counts(row: MailingRow) -> str:
+    """Format the number of messages in each state, in life-cycle order."""
+    counts = {state: row.emails.get(state, 0) + row.letters.get(state, 0) for state in MessageState}
+    return ", ".join(f"{_(state.label).lower()} {count}" for state, count in counts.items() if count)
+
+
+def show_mailing(context: CommandContext, arguments: Any) -> None:
+    """Print a mailing's recipients and the delivery state of each message."""
+    rows = context.app.outbox.messages(context.app.outbox.mailing(arguments.mailing).id)
+    if arguments.json:
+        echo_json_rows(
+            rows,
+            "id party_id name channel address subject state state_at attempts next_at reply trouble sent_on "
+            "returned_on return_reason present_address is_ready",
+        )
+        return
+    zone = context.app.zone
+
+    def format_state_time(row: MessageRow) -> str:
+        local = row.state_at.astimezone(zone)
+        return f"{format_short_date(local.date())} {format_time(local.time())}"
+
+    echo_table(
+        (_("Reader"), _("Address"), _("State"), _("Since"), ""),
+        [
+            (
+                row.name,
+                ", ".join(row.address.splitlines()),
+                _(row.state.label),
+                format_state_time(row),
+                _(row.trouble.label) if row.trouble else "",
+            )
+            for row in rows
+        ],
+    )
+
+
+def send_queued_mail(context: CommandContext, arguments: Any) -> None:
+    """Send the queued e-mails that are due; with ``--dry-run``, only count those waiting."""
+    app = context.app
+    if arguments.dry_run:
+        waiting = [row for row in app.outbox.mailings() if row.emails.get(MessageState.WAITING) and not row.is_paused]
+        if arguments.json:
+            echo_json([{"id": row.id, "waiting": row.emails[MessageState.WAITING]} for row in waiting])
+            return
+        for row in waiting:
+            count = row.emails[MessageState.WAITING]
+            echo(
+                ngettext(
+                    "{title}: {count} e-mail would leave",
+                    "{title}: {count} e-mails would leave",
+                    count,
+                    title=row.title,
+                )
+            )
+        return
+    _ask_passwords(app)
+    result = app.deliver(ConsoleProgress())
+    if arguments.json:
+        echo_json({"sent": result.sent, "until": result.until, "halt": result.halt, "said": result.halt_detail})
+    else:
+        echo(ngettext("{count} e-mail sent", "{count} e-mails sent", result.sent))
+    if result.halt is not None:
+        raise InfrastructureError(
+            N_("The others wait here: {reason}"), reason=f"{_(result.halt.label)} {result.halt_detail}".strip()
+        )
+
+
+def _ask_passwords(app: Application) -> None:
+    """Prompt for the mail passwords missing from the keyring. Does nothing without a terminal."""
+    for account in app.accounts() if sys.stdin.isatty() else ():
+        if not account.has_password:
+            save_password(account.keyring_key, getpass.getpass(_("Password of {address}: ", address=account.address)))
+
+
+def mark_as_sent(context: CommandContext, arguments: Any) -> None:
+    """Record that a mailing's letters were posted or its drafts were sent."""
+    app = context.app
+    sent_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    count = app.outbox.mark_sent(arguments.mailing, on=sent_on)
+    echo(ngettext("{count} message noted as sent", "{count} messages noted as sent", count))
+
+
+def send_again(context: CommandContext, arguments: Any) -> None:
+    """Queue again the messages of a mailing that are ready to be resent."""
+    outbox = context.app.outbox
+    ready = [row for row in outbox.messages(arguments.mailing) if row.is_ready]
+    if not arguments.dry_run:
+        outbox.resend([row.id for row in ready], held_s=0)
+    if arguments.letters and not arguments.dry_run:
+        context.app.print_resent_letters(arguments.mailing, check_document_path(arguments.letters, ending=".pdf"))
+    if arguments.json:
+        echo_json_rows(ready, "party_id name address=present_address")
+        return
+    for row in ready:
+        echo(_("{name}: {address}", name=row.name, address=row.present_address))
+    for row in outbox.messages(arguments.mailing):
+        if row.state is MessageState.UNCERTAIN:
+            echo_error(_("Uncertain, not sent again by itself: {name}", name=row.name))
+
+
+def read_report(context: CommandContext, arguments: Any) -> None:
+    """Process an .eml file that holds a bounce or an unsubscribe request."""
+    try:
+        content = read_user_file(Path(arguments.file), _MAX_REPORT_BYTES)
+    except OSError as error:
+        raise UserError(N_("“{name}” cannot be read: {reason}"), name=arguments.file, reason=error.strerror) from error
+    row = context.app.outbox.import_bounce_report(content)
+    if row is None and (opt_out := context.app.newsletter.process_unsubscribe_reply(content)) is not None:
+        _echo_opt_out(opt_out)
+        return
+    if row is None:
+        raise UserError(N_("This report speaks of no message that was sent from here."))
+    _echo_bounce_reason(row)
+
+
+def _echo_opt_out(opt_out: EndedConsent) -> None:
+    from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
+
+    echo(_(UNSUBSCRIBED_MESSAGES[opt_out.purpose], name=format_list(opt_out.names)))
+
+
+def _echo_bounce_reason(row: MessageRow) -> None:
+    echo(_("{name}: {reason}", name=row.name, reason=_(row.trouble.label) if row.trouble else row.reply))
+
+
+def read_bounces(context: CommandContext, arguments: Any) -> None:
+    """Fetch bounces and unsubscribe requests from the mailboxes and print them."""
+    app = context.app
+    if not any(account.incoming for account in app.accounts()):
+        raise UserError(N_("No mailbox may be read: “mail account ADDRESS --refusals” allows it."))
+    _ask_passwords(app)
+    result = app.mail_reader.read(ConsoleProgress())
+    if arguments.json:
+        echo_json_rows(result.messages, "id mailing_id party_id name address reply trouble")
+    else:
+        for row in result.messages:
+            _echo_bounce_reason(row)
+        for opt_out in result.ended:
+            _echo_opt_out(opt_out)
+        echo(ngettext("{count} e-mail came back", "{count} e-mails came back", len(result.messages)))
+    for address, trouble in result.errors.items():
+        raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
+
+
+def set_up_mail_account(context: CommandContext, arguments: Any) -> None:
+    """Test a sender account and save it. The password is prompted for, or read from standard input."""
+    from secretariat.features.mail.accounts import (
+        AccountTestStep,
+        MailAccount,
+        detect_mail_provider,
+        save_mail_account,
+        verify_mail_account,
+    )
+
+    address, provider = arguments.address, detect_mail_provider(arguments.address)
+    server = arguments.server or (provider.server if provider else "")
+    if not server:
+        raise UserError(N_("Nobody knows the outgoing server of this address: give it after --server."))
+    account = MailAccount(address=address, name=arguments.name, server=server)
+    if provider is not None and provider.server == server:
+        account = MailAccount(
+            address=address,
+            name=arguments.name,
+            server=server,
+            port=provider.port,
+            encryption=provider.encryption,
+            username=provider.derive_username(address),
+        )
+    prompt = _("Password of this mailbox: ")
+    password = getpass.getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline().rstrip("\n")
+
+    def echo_step(step: AccountTestStep, detail: str) -> None:
+        echo(" ".join(filter(None, (_(step.label), detail))))
+
+    account = verify_mail_account(account, password, echo_step, reads_bounces=arguments.refusals)
+    if not save_mail_account(context.settings, account, password):
+        echo_error(_("This computer has no keyring: the password is asked for again at the next start."))

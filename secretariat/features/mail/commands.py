@@ -1,0 +1,36 @@
+"""Define the commands of the outbox."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.mail.rules import SEND_DELAY_S
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QueueMailing:
+    """Queue finished messages in the outbox; ``messages`` may be a lazy iterable.
+
+    Without a ``sender`` address, e-mails are drafts. They wait ``held_s`` seconds so that they can be recalled.
+    ``stamp`` identifies the state of their subject when they were written. Raises ``ValidationError``.
+    """
+
+    kind: str = ""
+    about_table: str = ""
+    about_id: int | None = None
+    title: str
+    sender: str = ""
+    messages: Iterable[Any]
+    held_s: int = SEND_DELAY_S
+    is_erratum: bool = False
+    stamp: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("title")
+        check.require("title", N_("Give the mailing a title: it stands in the list of what was sent."))
+        check.finish()

@@ -1,0 +1,443 @@
+"""Define the input of the composer (« Écrire »): a template, its addressees and their documents."""
+
+from __future__ import annotations
+
+import enum
+from abc import ABC, abstractmethod
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property
+from itertools import chain
+from typing import Any, ClassVar, Self
+
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.progress import Progress
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rows import SignatoryRow, Stationery
+from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
+from secretariat.features.mail.text.merge_fields import (
+    MEMBER_FACT_FIELDS,
+    build_association_values,
+    build_recipient_values,
+)
+from secretariat.features.mail.text.template_engine import (
+    BOX,
+    BOX_END,
+    Placeholder,
+    TemplateType,
+    compile_template,
+    guard_empty_values,
+    render_subject,
+)
+from secretariat.features.mail.text.template_parser import (
+    describe_condition_results,
+    evaluate_condition,
+    find_personal_conditions,
+)
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel, infer_gender
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.bulk_letter_writer import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.signature_blocks import DocumentSignatory
+from secretariat.pdf.writer import PdfWriter
+
+LETTER = "letter"
+"""Enclosure key of the letter itself when it is attached to an e-mail."""
+
+
+class ObstacleSource(enum.Enum):
+    """Data that the user must edit to unblock a correspondence."""
+
+    TEXT = enum.auto()
+    SUBJECT = enum.auto()  # the meeting or press release that the mail is about
+    IDENTITY = enum.auto()
+    SIGNATORIES = enum.auto()
+
+
+@dataclass(frozen=True, kw_only=True)
+class Correspondence(ABC):
+    """Hold a template, its addressees and a snapshot of all merge data; never query the database.
+
+    Attributes:
+        letter_key: Enclosure key of the letter itself.
+        wording: Template type; ``kinds`` lists the alternatives.
+        body: Current text in the composer, like ``subject``.
+        title: Heading of the composer, above ``subtitle``.
+        called: Name in the list of mailings.
+        about_table: Table of the record ``about_id`` that the mail is about.
+        detail_title: Heading of the addressees' details.
+        versions_title: Heading of the names of the text variants.
+        obstacle: Error sentence; nothing can be sent unless it is empty.
+        is_erratum: Whether this mail replaces an earlier one.
+        stamp: Fingerprint that changes with the record that the mail is about.
+        attached_files: Files added in the composer, the same for all addressees.
+        page: Page of the letter on which the body is printed.
+        remark: Note shown to a user who edits the body.
+    """
+
+    letter_key: ClassVar[str] = LETTER
+
+    template: TemplateType
+    body: str
+    title: str
+    subject: str = ""
+    kinds: tuple[TemplateType, ...] = ()
+    called: str = ""
+    subtitle: str = ""
+    about_table: str = ""
+    about_id: int | None = None
+    addressees: tuple[Addressee, ...] = ()
+    enclosures: tuple[Enclosure, ...] = ()
+    detail_title: str = ""
+    versions_title: str = ""
+    obstacle: str = ""
+    remedy: ObstacleSource = ObstacleSource.TEXT
+    is_erratum: bool = False
+    stamp: str = ""
+    attached_files: tuple[MailAttachment, ...] = ()
+    page: int = 1
+    remark: str = ""
+
+    @property
+    def kind(self) -> str:
+        """Return the name of the template type."""
+        return self.template.name
+
+    @property
+    def mailing_title(self) -> str:
+        """Return ``called``, else the subject if it has no merge fields, else the title."""
+        return self.called or ("" if "{" in self.subject else self.subject) or self.title
+
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        """Return the possible signatories; those marked as default sign the letters."""
+        return ()
+
+    def with_sole_signer(self, name: str) -> Self:
+        """Return a copy signed only by the named signatory, or self if the name is unknown."""
+        if not any(signer.name == name for signer in self.signers):
+            return self
+        return self.with_signers(tuple(replace(signer, is_default=signer.name == name) for signer in self.signers))
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        """Return a copy with these signatories. The base class has none and returns self."""
+        return self
+
+    def without_bounced_addresses(self, bounce_dates: Mapping[str, date]) -> Self:
+        """Return a copy in which addressees whose e-mail bounced get a paper letter or are excluded.
+
+        ``bounce_dates`` maps lower-case e-mail addresses to the date of the bounce.
+        """
+
+        def reroute(addressee: Addressee) -> Addressee:
+            day = bounce_dates.get(addressee.email.casefold())
+            if day is None or addressee.channel is not Channel.EMAIL:
+                return addressee
+            if addressee.address_lines:
+                return replace(addressee, channel=Channel.PAPER, has_bounced=True)
+            reason = N_("its e-mail address was refused on {date}"), {"date": format_date(day)}
+            return replace(addressee, exclusion_reason=addressee.exclusion_reason or reason)
+
+        return replace(self, addressees=tuple(map(reroute, self.addressees))) if bounce_dates else self
+
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        """Return (text, tone) for the composer's header, such as a deadline status or the total requested."""
+        return "", ""
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Return the name of the text variant that the addressee gets, if passages are conditional."""
+        return ""
+
+    def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Build all files of an addressee's e-mail: enclosures, then files added in the composer.
+
+        ``keys`` selects enclosures by key and added files by name.
+        """
+        generated = (
+            enclosure.make(addressee.party_id)
+            for enclosure in self.enclosures
+            if enclosure.make and enclosure.key in keys
+        )
+        return (
+            *self.build_enclosures(addressee, keys),
+            *chain(*generated),
+            *(file for file in self.attached_files if file.name in keys),
+        )
+
+    def filter_printed_keys(self, keys: Collection[str]) -> set[str]:
+        """Return those of the enclosure keys whose files are printed after a paper letter."""
+        return set(keys) - {self.letter_key, *(enclosure.key for enclosure in self.enclosures if enclosure.make)}
+
+    def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render the documents of the next few hundred addressees together, which is much faster."""
+        return
+
+    def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render together the individual copies of paper letters that are about to be archived."""
+        self.prerender_attachments(addressees, {self.letter_key})
+
+    def format_printed_subject(self, addressee: Addressee) -> str:
+        """Return the subject line of the addressee's paper letter."""
+        return self.build_letter(addressee, by_email=False).subject
+
+    @abstractmethod
+    def with_body(self, body: str) -> Self:
+        """Return a copy with another body text. Raises ``InvalidTemplateError``."""
+
+    @abstractmethod
+    def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the addressee's merge values, which fill the template and decide its conditions."""
+
+    @abstractmethod
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build the letter for one addressee.
+
+        Raises ``InvalidTemplateError``, or ``EmptyFieldError`` if a printed field is empty.
+        """
+
+    @abstractmethod
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Build the selected files that the correspondence itself generates for the addressee's e-mail."""
+
+    @abstractmethod
+    def write_pages(
+        self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
+    ) -> None:
+        """Write one PDF with the addressees' letters in envelope order, each followed by its enclosures."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LetterCorrespondence(Correspondence):
+    """Render ordinary letters to members; subclasses add their own merge fields and placeholders.
+
+    ``readers`` holds the possible recipients by party id.
+    """
+
+    stationery: Stationery
+    readers: Mapping[int, MemberAddressee]
+
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        return self.stationery.signatories
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        return replace(self, stationery=replace(self.stationery, signatories=signers))
+
+    def is_member(self, addressee: Addressee) -> bool:
+        """Return whether the addressee is greeted as a member."""
+        return True
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the merge values specific to this type of letter."""
+        return {}
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the content that replaces a placeholder in the addressee's letter, or return None."""
+        return None
+
+    def build_factur_x(self, addressee: Addressee) -> bytes:
+        """Return the Factur-X invoice data to embed in the addressee's individual PDF, or empty bytes."""
+        return b""
+
+    def format_subtitle(self, addressee: Addressee) -> str:
+        """Return the line printed below the subject of the addressee's letter."""
+        return ""
+
+    def with_body(self, body: str) -> Self:
+        """Return a copy with a new body, after checking that it compiles as a template."""
+        compile_template(self.template, body)
+        return replace(self, body=body)
+
+    def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Combine the merge values of the association, the recipient and this type of letter."""
+        return {
+            **build_association_values(self.stationery.association, self.stationery.on),
+            **build_recipient_values(
+                self.readers[addressee.party_id], self._used_member_fields, is_member=self.is_member(addressee)
+            ),
+            **self.build_extra_values(addressee),
+        }
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Describe how the template conditions that vary between recipients apply to this addressee."""
+        if not self._varying_conditions:
+            return ""
+        values = self.build_merge_values(addressee)
+        return describe_condition_results(
+            [(condition, evaluate_condition(condition, values)) for condition in self._varying_conditions]
+        )
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Render the template for one addressee, with subject, address, references and signatories."""
+        stationery, reader = self.stationery, self.readers[addressee.party_id]
+        values = {**self.build_merge_values(addressee), "by_email": by_email}
+        if by_email and addressee.email.casefold() in self._shared_addresses:
+            values |= build_recipient_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))
+        values = guard_empty_values(self.template, values)
+        return Letter(
+            subject=render_subject(self.subject, values),
+            subtitle=" · ".join(filter(None, (self.format_subtitle(addressee), addressee.delivery_mention))),
+            parts=self._build_parts(addressee, values),
+            signatories=tuple(
+                DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
+                for signatory in stationery.signatories
+                if signatory.is_default
+            ),
+            place_and_date=_("{city}, {date}", city=stationery.association.city, date=format_date(stationery.on)),
+            address_lines=addressee.address_lines or (addressee.name,),
+            reference_lines=(
+                *((_("Handled by {name}", name=stationery.actor),) if stationery.actor else ()),
+                *((_("Member no. {number}", number=reader.number),) if reader.number else ()),
+            ),
+            sender_lines=(stationery.association.name, *self.head.address_lines),
+        )
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the addressee's letter as a PDF attachment, if ``keys`` selects it."""
+        if LETTER not in keys:
+            return ()
+        if addressee.party_id not in self._prerendered:
+            self.prerender_attachments((addressee,), keys)
+        title = (
+            f"{_(self.template.label)} {addressee.document_number}" if addressee.document_number else self.mailing_title
+        )
+        name = safe_file_name(f"{title} - {addressee.name}")
+        return (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
+
+    def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the addressees' letter PDFs in one batch, if ``keys`` selects the letter."""
+        if LETTER in keys:
+            title = _(self.template.label)
+            pages = build_letter_pdfs(
+                self.head, addressees, lambda addressee: self.build_letter(addressee, by_email=False), title=title
+            )
+            self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
+
+    def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the PDFs to archive, each letter followed by any enclosure pages."""
+        if (following := self._build_enclosure_pages(keys)) is None:
+            super().prerender_archive_copies(addressees, keys)
+            return
+        pages = build_letter_pdfs(
+            self.head,
+            addressees,
+            lambda addressee: self.build_letter(addressee, by_email=False),
+            title=_(self.template.label),
+            following=following,
+        )
+        self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
+
+    def _build_enclosure_pages(self, keys: Collection[str]) -> ExtraPagesFactory[Addressee] | None:
+        """Return a factory of the enclosures drawn as extra pages of the letter, or None if there are none."""
+        factories = [enclosure.page for enclosure in self.enclosures if enclosure.page and enclosure.key in keys]
+
+        def bind_document(document: PdfWriter) -> Callable[[Addressee], list[ExtraPageWriter]]:
+            page_builders = [factory(document) for factory in factories]
+            return lambda reader: [page for build_page in page_builders if (page := build_page(reader.party_id))]
+
+        return bind_document if factories else None
+
+    def write_pages(
+        self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
+    ) -> None:
+        """Write the letters to one printable PDF, each followed by its selected PDF enclosures."""
+        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
+
+        printed_keys = self.filter_printed_keys(keys)
+        write_with_enclosures(
+            target,
+            lambda file, pages_of: self._write(file, addressees, progress, pages_of, self._build_enclosure_pages(keys)),
+            [
+                [
+                    (file.name, file.content)
+                    for file in self.build_attachments(addressee, printed_keys)
+                    if is_pdf(file.content)
+                ]
+                for addressee in (addressees if printed_keys else ())
+            ],
+            on_recto=self.stationery.association.letters_on_recto,
+        )
+
+    def _write(
+        self,
+        target: Target,
+        addressees: Sequence[Addressee],
+        progress: Progress | None = None,
+        pages_of: Any = None,
+        following: ExtraPagesFactory[Addressee] | None = None,
+    ) -> None:
+        write_letters(
+            target,
+            self.head,
+            addressees,
+            lambda addressee: self.build_letter(addressee, by_email=False),
+            title=_(self.template.label),
+            on_recto=self.stationery.association.letters_on_recto,
+            progress=progress,
+            pages_of=pages_of,
+            factur_x=self.build_factur_x(addressees[0]) if len(addressees) == 1 else b"",
+            following=following,
+        )
+
+    def _build_parts(self, addressee: Addressee, values: Mapping[str, Any]) -> tuple[LetterPart, ...]:
+        """Build the letter body from the rendered paragraphs and the content of the placeholders."""
+        parts: list[LetterPart] = []
+        is_boxed = False
+        for placeholder, paragraphs in compile_template(self.template, self.body).render_sections(values):
+            if placeholder in (BOX, BOX_END):
+                is_boxed = placeholder == BOX
+            elif placeholder is not None and (part := self.build_placeholder_part(placeholder, addressee)) is not None:
+                parts.append(part)
+            last = parts[-1] if parts else None
+            if isinstance(last, LetterParagraphs) and last.is_boxed == is_boxed:
+                parts[-1] = replace(last, paragraphs=(*last.paragraphs, *paragraphs))
+            elif paragraphs:
+                parts.append(LetterParagraphs(paragraphs=paragraphs, is_boxed=is_boxed))
+        return tuple(parts)
+
+    @cached_property
+    def _prerendered(self) -> dict[int, bytes]:
+        """Return the cache of PDFs rendered in advance and not yet used, by party id."""
+        return {}
+
+    @cached_property
+    def head(self) -> Letterhead:
+        """Return the association's letterhead."""
+        return build_letterhead(self.stationery.association, self.stationery.logo)
+
+    @cached_property
+    def _shared_addresses(self) -> frozenset[str]:
+        """Return the e-mail addresses shared by recipients with different greetings.
+
+        These recipients get a neutral greeting, so that their e-mails merge into one.
+        """
+        people = {
+            (addressee.email.casefold(), infer_gender(self.readers[addressee.party_id].civility))
+            for addressee in self.addressees
+        }
+        counts = Counter(address for address, _gender in people if address)
+        return frozenset(address for address, count in counts.items() if count > 1)
+
+    @cached_property
+    def _used_member_fields(self) -> list[str]:
+        """Return the member fields used in the template; for speed, only these are formatted."""
+        return [field for field in MEMBER_FACT_FIELDS if field in self.body or field in self.subject]
+
+    @cached_property
+    def _varying_conditions(self) -> list[str]:
+        """Return the template conditions that are true for only some addressees."""
+        conditions = find_personal_conditions(self.body)
+        if not conditions:
+            return []
+        all_values = [self.build_merge_values(addressee) for addressee in self.addressees]
+        return [
+            condition
+            for condition in conditions
+            if len({evaluate_condition(condition, values) for values in all_values}) > 1
+        ]

@@ -1,0 +1,98 @@
+"""Reprint letters that are waiting to be posted, from their stored copies."""
+
+from __future__ import annotations
+
+import io
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.progress import Progress
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.queries import load_stationery
+from secretariat.features.mail.rows import MessageRow, OutgoingMessage, format_delivery_mention
+from secretariat.features.mail.rules import MessageState
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.bulk_letter_writer import write_letters
+from secretariat.pdf.letter_content import Letter, LetterParagraphs
+from secretariat.pdf.merge_and_sanitize import (
+    concatenate_pdfs,
+    is_pdf,
+    sanitize_enclosure,
+    write_with_enclosures,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application.facade import Application
+
+
+def print_resent_letters(app: Application, mailing_id: int, target: Target, progress: Progress | None = None) -> int:
+    """Print the resent letters of a mailing, each behind a cover page with the current address.
+
+    Returns the number of letters. Raises ``UserError`` if there is nothing to print.
+    """
+    letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED and row.replaces_id]
+    with app.store.read() as unit:
+        letter_stationery = load_stationery(unit.session, app.today, app.store.person)
+    explanation = _("This letter came back from another address. Here it is again, as it was written.")
+
+    contents = {row.id: app.outbox.message_content(row.id) for row in letters}
+
+    def build_cover(row: MessageRow) -> Letter:
+        return Letter(
+            subject=row.subject,
+            subtitle=format_delivery_mention(row.channel),
+            parts=(LetterParagraphs(paragraphs=_build_email_cover_paragraphs(contents[row.id]) or (explanation,)),),
+            place_and_date=_(
+                "{city}, {date}", city=letter_stationery.association.city, date=format_date(letter_stationery.on)
+            ),
+            address_lines=tuple(row.address.splitlines()),
+        )
+
+    def write(file: Target, pages_of: Any) -> None:
+        head = build_letterhead(letter_stationery.association, letter_stationery.logo)
+        write_letters(file, head, letters, build_cover, title=explanation, progress=progress, pages_of=pages_of)
+
+    stored_files = [content.files for content in contents.values()]
+    attachments = [[(file.name, file.content) for file in files if is_pdf(file.content)] for files in stored_files]
+    write_with_enclosures(target, write, attachments, on_recto=letter_stationery.association.letters_on_recto)
+    return len(letters)
+
+
+def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
+    """Return the cover page paragraphs for an e-mail resent by post; empty for a letter.
+
+    Includes the e-mail's text unless the recipient's own PDF already contains it.
+    """
+    if not message.text:
+        return ()
+    explanation = _("This message could not reach you by e-mail. Please tell us an address that works.")
+    lines = message.text.partition("\n-- \n")[0].replace(" \n", " ").splitlines()
+    return (explanation,) if message.digest else (explanation, *filter(str.strip, lines))
+
+
+def print_letters(app: Application, mailing_id: int, target: Path, progress: Progress | None = None) -> int:
+    """Reprint the unposted letters of a mailing from their stored copies and return their number.
+
+    Resent letters come first, each behind a cover page with the current address.
+    """
+    progress = progress or Progress()
+    letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED]
+    pages: list[bytes] = []
+    if any(row.replaces_id for row in letters):
+        resent_pdf = io.BytesIO()
+        print_resent_letters(app, mailing_id, resent_pdf)
+        pages.append(resent_pdf.getvalue())
+    for count, row in enumerate(letters, start=1):
+        if not row.replaces_id:
+            files = app.outbox.message_content(row.id).files
+            pages += [sanitize_enclosure(file.name, file.content) for file in files if is_pdf(file.content)]
+        progress.update(count, len(letters))
+    if not pages:
+        raise UserError(N_("No copy of these letters was kept: write them again."))
+    with app.store.read() as unit:
+        on_recto = load_stationery(unit.session, app.today, app.store.person).association.letters_on_recto
+    concatenate_pdfs(target, pages, on_recto=on_recto)
+    return len(letters)

@@ -1,0 +1,285 @@
+"""Compose one message per recipient of a mailing and queue them all, or none, in the outbox."""
+
+from __future__ import annotations
+
+import io
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
+from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.service.campaigns import check_no_concurrent_reminders, on_calls_sent
+from secretariat.features.mail.accounts import send_test
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, MessageRow, OutgoingMessage
+from secretariat.features.mail.rules import SEND_DELAY_S, MessageState
+from secretariat.features.mail.sender import build_outbox_mail
+from secretariat.features.meetings.minute_book.approval_sync import check_mailed_minutes_current
+from secretariat.features.meetings.service.convocations import check_convocation_mailing, on_convocations_sent
+from secretariat.features.members.rules import Channel
+from secretariat.features.newsletter.service import on_newsletter_queued
+from secretariat.features.privacy.mark_requests_answered import mark_access_requests_answered
+from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id, write_mail
+from secretariat.pdf.atomic_file_output import PdfWriteError
+from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from secretariat.pdf.merge_and_sanitize import is_pdf
+
+if TYPE_CHECKING:
+    from secretariat.application.facade import Application
+
+_BATCH_SIZE = 500
+_PRINTED_CHANNELS = frozenset(Channel) - {Channel.EMAIL}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailMerge:
+    """Compose the messages of one mailing in batches, so that memory use stays bounded."""
+
+    text: Correspondence
+    channels_by_party: Mapping[int, Collection[Channel]]
+    enclosures: Collection[str]
+
+    def iter_messages(self, progress: Progress) -> Iterator[OutgoingMessage]:
+        """Yield the e-mails, then the printed letters, in recipient order."""
+        done, total = 0, sum(map(len, self.channels_by_party.values()))
+        by_address: defaultdict[str, list[Addressee]] = defaultdict(list)
+        for addressee in self._select_recipients({Channel.EMAIL}):
+            by_address[addressee.email.casefold()].append(addressee)
+        groups = list(by_address.values())
+        for start in range(0, len(groups), _BATCH_SIZE):
+            batch = groups[start : start + _BATCH_SIZE]
+            self.text.prerender_attachments(
+                [recipient for recipients in batch for recipient in recipients], self.enclosures
+            )
+            # composing a batch and then storing it is faster than alternating
+            emails: list[OutgoingMessage] = []
+            for recipients in batch:
+                emails += self._build_shared_address_emails(recipients)
+                done += len(recipients)
+                progress.update(done, total)
+            yield from emails
+            emails.clear()
+        letters = self._select_recipients(_PRINTED_CHANNELS)
+        for start in range(0, len(letters), _BATCH_SIZE):
+            self.text.prerender_archive_copies(letters[start : start + _BATCH_SIZE], self.enclosures)
+            for addressee in letters[start : start + _BATCH_SIZE]:
+                yield self._build_printed_letter(addressee)
+                done += 1
+                progress.update(done, total)
+
+    def write_pages(self, target: Path, progress: Progress) -> None:
+        """Write all printed letters to one PDF, in envelope order."""
+        self.text.write_pages(target, self._select_recipients(_PRINTED_CHANNELS), self.enclosures, progress)
+
+    def _select_recipients(self, channels: Collection[Channel]) -> list[Addressee]:
+        """Return the recipients reached through one of ``channels``, each with that channel set."""
+        return [
+            replace(recipient, channel=channel)
+            for recipient in self.text.addressees
+            for channel in self.channels_by_party.get(recipient.party_id, ())
+            if channel in channels
+        ]
+
+    def _build_shared_address_emails(self, recipients: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
+        """Yield the e-mails for recipients who share an address.
+
+        Identical texts become one message; otherwise each subject gets its recipient's name.
+        """
+        emails = [self.build_email(recipient) for recipient in recipients]
+        if len({(email.subject, email.text) for email in emails}) == 1:
+            yield replace(emails[0], also_for=tuple(emails[1:]))
+        else:
+            yield from (replace(email, subject=f"{email.subject} – {email.name}") for email in emails)
+
+    def build_email(self, recipient: Addressee) -> OutgoingMessage:
+        """Build the e-mail for one recipient, with its attachments."""
+        letter = self.text.build_letter(recipient, by_email=True)
+        files = self.text.build_attachments(recipient, self.enclosures)
+        return OutgoingMessage(
+            party_id=recipient.party_id,
+            name=recipient.name,
+            channel=Channel.EMAIL,
+            address=recipient.email,
+            subject=letter.subject,
+            text=render_letter_text(letter),
+            page=render_letter_html(letter),
+            files=files,
+            paper=recipient.document_number,
+            digest=_compute_digest(files) if self.text.letter_key in self.enclosures else "",
+            contact_id=recipient.contact_id,
+        )
+
+    def _build_printed_letter(self, recipient: Addressee) -> OutgoingMessage:
+        (document,) = self.text.build_enclosures(recipient, {self.text.letter_key})
+        is_handed = recipient.channel is Channel.HAND
+        if any(
+            is_pdf(file.content)
+            for file in self.text.build_attachments(recipient, self.text.filter_printed_keys(self.enclosures))
+        ):
+            pages = io.BytesIO()
+            self.text.write_pages(
+                pages, (replace(recipient, channel=Channel.PAPER) if is_handed else recipient,), self.enclosures
+            )
+            document = replace(document, content=pages.getvalue())
+        files = (replace(document, name=f"{self.text.mailing_title}.pdf"),)
+        return OutgoingMessage(
+            party_id=recipient.party_id,
+            name=recipient.name,
+            channel=recipient.channel,
+            address="" if is_handed else "\n".join(recipient.address_lines),
+            subject=self.text.format_printed_subject(recipient),
+            files=files,
+            digest=_compute_digest(files),
+            paper=recipient.document_number,
+            contact_id=recipient.contact_id,
+        )
+
+
+def _compute_digest(files: Sequence[MailAttachment]) -> str:
+    """Return the SHA-256 of the first file, the recipient's own document; empty without files."""
+    return sha256(files[0].content).hexdigest() if files else ""
+
+
+def queue_mailing(
+    app: Application,
+    text: Correspondence,
+    channels_by_party: Mapping[int, Collection[Channel]],
+    *,
+    enclosures: Collection[str],
+    sender: str = "",
+    letters_to: Path | None = None,
+    held_s: int = SEND_DELAY_S,
+    progress: Progress | None = None,
+) -> int:
+    """Queue every recipient's message in the outbox, all or none, and return the mailing id.
+
+    Args:
+        channels_by_party: Delivery channels by party id.
+        sender: Sending address; without one, e-mails become drafts.
+        letters_to: PDF file that also receives the printed letters, in envelope order.
+        held_s: Seconds to wait before sending.
+    """
+    progress = progress or Progress()
+    mail_merge = MailMerge(text=text, channels_by_party=channels_by_party, enclosures=enclosures)
+    command = QueueMailing(
+        kind=text.kind,
+        about_table=text.about_table,
+        about_id=text.about_id,
+        title=text.mailing_title,
+        sender=sender,
+        messages=mail_merge.iter_messages(progress),
+        held_s=held_s,
+        is_erratum=text.is_erratum,
+        stamp=text.stamp,
+    )
+    if letters_to is None:
+        return app.outbox.enqueue(command)
+    with write_atomically(letters_to, kind=PdfWriteError) as pages:  # keep the PDF only if queuing succeeds
+        mail_merge.write_pages(pages, progress)
+        return app.outbox.enqueue(command)
+
+
+def on_mailing_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Let the feature that composed a mailing check that it is still current.
+
+    Raises ``UserError`` if it is not.
+    """
+    check_convocation_mailing(unit, mailing, stamp)
+    check_mailed_minutes_current(unit, mailing, stamp)
+    check_no_concurrent_reminders(unit, mailing, stamp)
+    on_newsletter_queued(unit, mailing, stamp)
+
+
+def on_mailing_sent(unit: WriteUnit, mailing: Mailing) -> None:
+    """Notify the features that track a mailing that its last message was sent."""
+    on_convocations_sent(unit, mailing)
+    on_calls_sent(unit, mailing)
+    mark_access_requests_answered(unit, mailing)
+
+
+def send_test_email(
+    app: Application, text: Correspondence, recipient: Addressee, *, enclosures: Collection[str], sender: str
+) -> str:
+    """Send a recipient's e-mail to the sender's own address, bypassing the outbox; return that address."""
+    account = next((candidate for candidate in app.accounts() if candidate.address == sender), None)
+    if account is None:
+        raise UserError(N_("Choose an address to send from first."))
+    email = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_email(
+        replace(recipient, channel=Channel.EMAIL)
+    )
+    trial = replace(email, address=account.address, subject=_("Trial: {subject}", subject=email.subject))
+    due = ClaimedEmail(number=generate_message_id(account.address), kind=text.kind, content=trial)
+    with account.create_smtp_connection() as connection:
+        send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
+    return account.address
+
+
+def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Progress | None = None) -> list[Path]:
+    """Write one ``.eml`` file per draft e-mail of a mailing, sorted by name, and return the paths.
+
+    Uses a subfolder if ``folder`` already contains drafts. On failure or cancellation, deletes the files and withdraws
+    the mailing.
+    """
+    progress, files = progress or Progress(), list[Path]()
+    app.drafts[mailing_id] = files
+    drafts = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
+    try:
+        if drafts and any(folder.glob("*.eml")):
+            folder = find_unused_path(folder / safe_file_name(drafts[0].title))
+        ensure_folder(folder)
+        for first, *others in _group_identical_drafts(app, drafts):
+            file = find_unused_path(folder / f"{safe_file_name(first.name)}.eml")
+            content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
+            write_mail(file, build_outbox_mail(ClaimedEmail(number="", kind="", content=content)))
+            files.append(file)
+            progress.update(len(files), len(drafts))
+    except (SecretariatError, OperationCancelledError):
+        withdraw_mailing(app, mailing_id, files)
+        raise
+    # the user may have deleted a file whose name is now reused
+    for earlier in app.drafts.keys() - {mailing_id}:
+        app.drafts[earlier] = list(set(app.drafts[earlier]) - set(files))
+    return files
+
+
+def _group_identical_drafts(app: Application, drafts: Sequence[MessageRow]) -> Iterator[list[OutgoingMessage]]:
+    """Yield groups of messages with the same address, subject and text."""
+    by_address = defaultdict(list)
+    for row in drafts:
+        by_address[row.address.casefold()].append(row.id)
+    for ids in by_address.values():
+        by_text = defaultdict(list)
+        for message in map(app.outbox.message_content, ids):
+            by_text[message.subject, message.text].append(message)
+        yield from by_text.values()
+
+
+def withdraw_mailing(app: Application, mailing_id: int, drafts: Collection[Path]) -> None:
+    """Withdraw a mailing and delete its draft files. Raises ``UserError`` if it was already sent."""
+    app.outbox.withdraw(mailing_id)
+    app.drafts.pop(mailing_id, None)
+    _delete_files(drafts)
+
+
+def remove_undone_drafts(app: Application) -> None:
+    """Delete the draft files of undone mailings, so that they cannot be sent."""
+    for mailing_id in tuple(app.drafts):
+        if all(row.state is MessageState.WITHDRAWN for row in app.outbox.messages(mailing_id)):
+            _delete_files(app.drafts.pop(mailing_id))
+
+
+def _delete_files(drafts: Collection[Path]) -> None:
+    for file in drafts:
+        with suppress(OSError):  # the mail program has it open
+            file.unlink()

@@ -1,0 +1,83 @@
+"""Define the outbox tables: mailings, their messages and the stored message parts."""
+
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import ForeignKey, Integer, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Json, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.rules import Channel
+
+
+class Mailing(Record):
+    """Store one text sent to one or more recipients at once.
+
+    ``kind`` names the template type; ``about_table`` and ``about_id`` identify the related meeting, campaign or event.
+    Nothing is sent before ``held_until`` or while paused. ``written_in`` distinguishes the database file from its
+    copies.
+    """
+
+    __tablename__ = "mailing"
+
+    kind: Mapped[str] = mapped_column(default="")
+    about_table: Mapped[str] = mapped_column(default="")
+    about_id: Mapped[int | None] = mapped_column(default=None, index=True)
+    title: Mapped[str]
+    sender: Mapped[str] = mapped_column(default="")
+    created_at: Mapped[datetime] = mapped_column(UtcDateTime, index=True)
+    created_by: Mapped[str] = mapped_column(default="")
+    seat: Mapped[str] = mapped_column(default="")
+    written_in: Mapped[str] = mapped_column(default="")
+    held_until: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    is_paused: Mapped[bool] = mapped_column(default=False)
+    is_erratum: Mapped[bool] = mapped_column(default=False)
+
+
+class Message(Record):
+    """Store the e-mail or letter for one recipient, with the address used. A guest has no party.
+
+    ``sent_on`` is the date confirmed by a server or a user. ``reply`` is the server's reply or the tracking number of a
+    registered letter. ``number`` is the ``Message-ID``. ``digest`` is the hash of the recipient's personal document and
+    ``paper`` its number, if any, such as an invoice number.
+    """
+
+    __tablename__ = "message"
+
+    mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True)
+    # the selected contact, who may since have left
+    contact_id: Mapped[int | None] = mapped_column(Integer, default=None)
+    name: Mapped[str]
+    channel: Mapped[Channel] = mapped_column(EnumType(Channel))
+    address: Mapped[str] = mapped_column(Text, default="")
+    subject: Mapped[str] = mapped_column(default="")
+    state: Mapped[MessageState] = mapped_column(EnumType(MessageState), index=True)
+    state_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    attempts: Mapped[int] = mapped_column(default=0)
+    next_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    reply: Mapped[str] = mapped_column(Text, default="")
+    number: Mapped[str] = mapped_column(default="", index=True)
+    digest: Mapped[str] = mapped_column(default="")
+    paper: Mapped[str] = mapped_column(default="")
+    sent_on: Mapped[date | None] = mapped_column(default=None)
+    returned_on: Mapped[date | None] = mapped_column(default=None)
+    return_reason: Mapped[str] = mapped_column(default="")
+    replaces_id: Mapped[int | None] = mapped_column(ForeignKey("message.id"), default=None, index=True)
+
+
+class MessageFile(Record):
+    """Store one part of a message, in order: plain text, HTML, then attachments.
+
+    ``pieces`` lists the digests of the content's chunks, so that shared data is stored once.
+    """
+
+    __tablename__ = "message_file"
+
+    message_id: Mapped[int] = mapped_column(ForeignKey("message.id"), index=True)
+    position: Mapped[int]
+    name: Mapped[str]
+    media_type: Mapped[str]
+    pieces: Mapped[list[Any]] = mapped_column(Json, default=list)

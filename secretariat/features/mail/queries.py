@@ -1,0 +1,379 @@
+"""Query the mailings and messages of the outbox."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime
+from hashlib import sha256
+from itertools import groupby
+from operator import attrgetter
+from typing import Any, NamedTuple
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import normalize
+from secretariat.db.attachment_chunk_deduplication import assemble_blobs, prefetch_small_blob_pieces
+from secretariat.db.change_journal import journal_change
+from secretariat.db.model_base import Record
+from secretariat.db.statement_cache import alias, cache_statement
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.mail.models import Mailing, Message, MessageFile
+from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
+from secretariat.features.mail.rules import (
+    BILLING_MAILING_KINDS,
+    NEEDS_REVIEW_STATES,
+    REMINDER_MAILING_KINDS,
+    UNDELIVERED_STATES,
+    BounceReason,
+    MessageState,
+    StaleReason,
+)
+from secretariat.features.mail.rules.smtp_reply_classification import classify_bounce, is_unknown_recipient_reply
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
+from secretariat.features.members.rules import Channel, ContactRoleKind
+
+TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"
+_MAX_RESULTS = 50
+_TRANSIENT_BOUNCES = frozenset({BounceReason.FULL, BounceReason.OTHER})
+
+
+@cache_statement
+def _is_current() -> ColumnElement[bool]:
+    """Build the SQL condition for messages that were neither withdrawn by a user nor resent."""
+    later = alias(Message, "later")
+    is_listed = (Message.state != MessageState.WITHDRAWN) | Message.reply.in_(tuple(StaleReason))
+    return is_listed & ~exists().where(later.replaces_id == Message.id)
+
+
+def load_mailings(session: Session, search: str = "", mailing_id: int | None = None) -> tuple[MailingRow, ...]:
+    """Load the mailings with their message counts, newest first.
+
+    ``search`` keeps those with all its words in the title, a subject or a recipient.
+    """
+    counted = _is_current() if mailing_id is None else _is_current() & (Message.mailing_id == mailing_id)
+    counts: dict[int, dict[bool, dict[MessageState, int]]] = defaultdict(lambda: {True: {}, False: {}})
+    by_state = select(Message.mailing_id, Message.channel, Message.state, func.count()).where(counted)
+    for row_mailing_id, channel, state, count in session.execute(by_state.group_by(*by_state.selected_columns[:3])):
+        state_counts = counts[row_mailing_id][channel is Channel.EMAIL]
+        state_counts[state] = state_counts.get(state, 0) + count
+    reader = func.coalesce(Message.party_id, -Message.id)
+    readers = select(Message.mailing_id, func.min(Message.name), func.count(distinct(reader))).where(counted)
+    recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
+    words = normalize(search).split()
+    matching_ids = _search_by_recipient(session, words) | _search_by_subject(session, words) if words else frozenset()
+    query = select(Mailing).order_by(Mailing.created_at.desc(), Mailing.id.desc())
+    return tuple(
+        copy_fields(
+            MailingRow,
+            mailing,
+            emails=counts[mailing.id][True],
+            letters=counts[mailing.id][False],
+            reader=recipients[mailing.id][0],
+            reader_count=recipients[mailing.id][1],
+        )
+        for mailing in session.scalars(query if mailing_id is None else query.where(Mailing.id == mailing_id))
+        if mailing.id in recipients
+        and (mailing.id in matching_ids or all(word in normalize(mailing.title) for word in words))
+    )
+
+
+def load_withdrawn_mailing_ids(session: Session) -> frozenset[int]:
+    """Load the ids of the mailings whose messages were all withdrawn."""
+    has_messages = exists().where(Message.mailing_id == Mailing.id, _is_current())
+    return frozenset(session.scalars(select(Mailing.id).where(~has_messages)))
+
+
+def _search_by_recipient(session: Session, words: Iterable[str]) -> frozenset[int]:
+    """Return the ids of the mailings with a recipient whose name or address has all the words."""
+    query = select(Message.mailing_id).distinct().outerjoin(Party, Party.id == Message.party_id)
+    return frozenset(session.scalars(query.where(*map(_matches_recipient, words))))
+
+
+def _search_by_subject(session: Session, words: Collection[str]) -> frozenset[int]:
+    """Return the ids of the mailings with a message whose subject has all the words."""
+    subjects = session.execute(select(Message.mailing_id, Message.subject).distinct())
+    return frozenset(mailing_id for mailing_id, subject in subjects if all(map(normalize(subject).__contains__, words)))
+
+
+def _matches_recipient(word: str) -> ColumnElement[bool]:
+    """Build the SQL condition that a word is in a recipient's name, contacts, address or tracking number."""
+    person = alias(Party, "person")
+    people = select(Contact.organisation_id).join(person, person.id == Contact.person_id)
+    by_name = Party.folded_name.contains(word, autoescape=True) | Message.name.icontains(word, autoescape=True)
+    by_person = Message.party_id.in_(people.where(person.folded_name.contains(word, autoescape=True)))
+    by_tracking = (Message.channel == Channel.REGISTERED) & Message.reply.icontains(word, autoescape=True)
+    return by_name | by_person | by_tracking | Message.address.icontains(word, autoescape=True)
+
+
+def _select_messages() -> Select[Any]:
+    columns: tuple[Any, ...] = (Message, Mailing.title, Mailing.kind)
+    return select(*columns).select_from(Message).join(Mailing).outerjoin(Party)
+
+
+def load_mailing_messages(session: Session, mailing_id: int, on: date) -> tuple[MessageRow, ...]:
+    """Load a mailing's messages sorted by recipient; of resent messages, only the latest."""
+    query = _select_messages().where(Message.mailing_id == mailing_id, _is_current())
+    return _load_rows(session, query.order_by(func.coalesce(Party.sort_key, func.lower(Message.name)), Message.id), on)
+
+
+def load_party_messages(session: Session, party_id: int, on: date) -> tuple[MessageRow, ...]:
+    """Load the messages addressed to a party, newest first, except withdrawn ones."""
+    query = _select_messages().where(Message.party_id == party_id, Message.state != MessageState.WITHDRAWN)
+    return _load_rows(session, query.order_by(Mailing.created_at.desc(), Message.id.desc()), on)
+
+
+def load_previous_messages(
+    session: Session, kind: str, about_table: str, about_id: int | None, on: date
+) -> Mapping[int | str, MessageRow]:
+    """Load each recipient's latest message of a template type about a record.
+
+    The keys are party ids, or addresses for guests.
+    """
+    about = (Mailing.kind == kind, Mailing.about_table == about_table, Mailing.about_id == about_id)
+    query = _select_messages().where(*about, _is_current(), Message.state != MessageState.WITHDRAWN)
+    rows = _load_rows(session, query.order_by(Message.id), on)
+    return {row.party_id or row.address: row for row in rows}
+
+
+def load_messages_by_document(
+    session: Session, document_numbers: Collection[str], on: date
+) -> Mapping[str, MessageRow]:
+    """Load the latest sent or pending message for each document number, ignoring failed deliveries."""
+    is_undelivered = Message.state.in_(UNDELIVERED_STATES | {MessageState.WITHDRAWN})
+    query = (
+        _select_messages()
+        .where(Message.paper.in_(document_numbers), _is_current(), ~is_undelivered)
+        .order_by(Message.id)
+    )
+    return {row.paper: row for row in _load_rows(session, query, on)}
+
+
+def search_posted_letters(session: Session, search: str, numbers: Sequence[str], on: date) -> tuple[MessageRow, ...]:
+    """Find up to 50 posted letters that were not returned, newest first.
+
+    Filters by the member ``numbers`` if there are any, else by the words of ``search``.
+    """
+    query = _select_messages().where(Message.state == MessageState.POSTED, _is_current())
+    if numbers:
+        of_number = select(Membership.party_id).where(Membership.number.in_(numbers))
+        query = query.where(Message.party_id.in_(of_number))
+    else:
+        query = query.where(*map(_matches_recipient, normalize(search).split()))
+    order = (Message.sent_on.desc(), Message.mailing_id.desc(), Message.id)
+    return _load_rows(session, query.order_by(*order).limit(_MAX_RESULTS), on)
+
+
+def _load_rows(session: Session, query: Select[Any], on: date) -> tuple[MessageRow, ...]:
+    rows = session.execute(query).all()
+    unsettled = [
+        (message, kind)
+        for message, _title, kind in rows
+        if message.state in (*NEEDS_REVIEW_STATES, MessageState.PRINTED)
+    ]
+    addresses = load_current_addresses(session, unsettled, on)
+    return tuple(_build_row(message, title, kind, addresses.get(message.id, "")) for message, title, kind in rows)
+
+
+def _build_row(message: Message, title: str, kind: str, address: str) -> MessageRow:
+    is_bounced = message.channel is Channel.EMAIL and message.state in (MessageState.REFUSED, MessageState.LATER)
+    trouble = classify_bounce(message.reply) if is_bounced else None
+    may_help = address != message.address or trouble in _TRANSIENT_BOUNCES
+    can_resend = (
+        message.state not in (MessageState.UNCERTAIN, MessageState.PRINTED) and trouble is not BounceReason.HEAVY
+    )
+    return copy_fields(
+        MessageRow,
+        message,
+        party_id=message.party_id or 0,
+        title=title,
+        trouble=trouble,
+        is_about_money=kind in BILLING_MAILING_KINDS,
+        present_address=address,
+        is_ready=bool(address) and may_help and can_resend,
+    )
+
+
+def load_bounced_addresses(session: Session) -> dict[str, date]:
+    """Load the e-mail addresses reported as nonexistent, in lower case, with the date of the bounce.
+
+    An address that has accepted an e-mail since then is left out.
+    """
+    later, zone = alias(Message, "later"), ZoneInfo(load_time_zone(session))
+    accepted_later = (
+        later.address == Message.address,
+        later.state == MessageState.ACCEPTED,
+        later.state_at > Message.state_at,
+    )
+    query = select(Message.address, Message.reply, Message.state_at).where(Message.state == MessageState.REFUSED)
+    return {
+        address.casefold(): bounced_at.astimezone(zone).date()
+        for address, reply, bounced_at in session.execute(
+            query.where(~exists().where(*accepted_later)).order_by(Message.state_at)
+        )
+        if is_unknown_recipient_reply(reply)
+    }
+
+
+def load_current_addresses(
+    session: Session, message_kinds: Iterable[tuple[Message, str]], on: date, *, by_post: bool = False
+) -> dict[int, str]:
+    """Load the current address of each message's recipient, by message id.
+
+    Args:
+        message_kinds: Pairs of a message and the kind of its mailing.
+        by_post: Return postal addresses, whatever the channel of the message.
+    """
+    addresses: dict[int, str] = {}
+    by_roles: dict[tuple[tuple[ContactRoleKind, ...], int | None], list[Message]] = defaultdict(list)
+    for message, kind in message_kinds:
+        by_roles[
+            DUES_RECIPIENT_ROLES if kind in BILLING_MAILING_KINDS else LETTER_RECIPIENT_ROLES, message.contact_id
+        ].append(message)
+    for (roles, contact_id), group in by_roles.items():
+        party_ids = {message.party_id for message in group if message.party_id}
+        recipients = load_addressees(session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else ())
+        for message in group:
+            reader = recipients.get(message.party_id or 0)
+            if by_post:
+                addresses[message.id] = "\n".join(reader.address_lines) if reader is not None else ""
+            elif message.party_id is None or (reader is not None and reader.contact_id != contact_id):
+                # A guest, or a contact who has left: do not redirect the message to a colleague.
+                addresses[message.id] = message.address
+            elif reader is None:  # no longer a member
+                addresses[message.id] = session.get_one(Party, message.party_id).email
+            else:
+                addresses[message.id] = (
+                    reader.email if message.channel is Channel.EMAIL else "\n".join(reader.address_lines)
+                )
+    return addresses
+
+
+_FILE = MessageFile.__table__.c
+_PARTS = (
+    select(*_FILE)
+    .where(_FILE.message_id.between(bindparam("first"), bindparam("last")))
+    .order_by(_FILE.message_id, _FILE.position)
+)
+
+
+def load_message_files(session: Session, message: Message) -> Sequence[Any]:
+    """Load the stored parts of a message.
+
+    Older versions stored all parts of a shared e-mail with its first message, which is the fallback.
+    """
+    parts = session.execute(_PARTS, {"first": message.id, "last": message.id}).all()
+    if parts or not message.number:
+        return parts
+    first = session.scalar(select(func.min(Message.id)).where(Message.number == message.number))
+    return session.execute(_PARTS, {"first": first, "last": first}).all()
+
+
+def load_sibling_messages(session: Session, message: Message) -> Sequence[Message]:
+    """Load the other members' messages that are sent in the same e-mail, except withdrawn ones."""
+    others = (Message.number == message.number, Message.id != message.id, Message.state != MessageState.WITHDRAWN)
+    return session.scalars(select(Message).where(*others).order_by(Message.id)).all() if message.number else ()
+
+
+def is_superseded(session: Session, message: Message, mailing: Mailing) -> bool:
+    """Return whether the recipient has a later message of the same kind about the same record or debt."""
+    if message.party_id is None or (mailing.about_id is None and mailing.kind not in REMINDER_MAILING_KINDS):
+        return False
+    about = (Mailing.kind == mailing.kind, Mailing.about_table == mailing.about_table, Mailing.id > mailing.id)
+    is_undelivered = Message.state.in_(UNDELIVERED_STATES | {MessageState.WITHDRAWN})
+    same = (Mailing.about_id == mailing.about_id, Message.party_id == message.party_id, Message.paper == message.paper)
+    return session.scalar(select(Message.id).join(Mailing).where(*about, *same, ~is_undelivered).limit(1)) is not None
+
+
+def has_combined_attachments(session: Session, message: Message) -> bool:
+    """Return whether a shared e-mail has the old format that stores all members' documents together."""
+    has_no_files = ~exists().where(MessageFile.message_id == Message.id)
+    return bool(
+        message.number and session.scalar(select(exists().where(Message.number == message.number, has_no_files)))
+    )
+
+
+class MessagePartsCache:
+    """Prefetch the parts of consecutive messages, which is safe because stored parts never change."""
+
+    def __init__(self, count: int) -> None:
+        self._count = count
+        self._rows: dict[int, list[Any]] = {}
+        self._pieces: dict[str, bytes] = {}
+
+    def load_parts(self, session: Session, message: Message) -> list[tuple[Any, bytes]]:
+        """Return (part row, content) for each part of a message, prefetching the next messages."""
+        if message.id not in self._rows:
+            prefetched = session.execute(_PARTS, {"first": message.id, "last": message.id + self._count - 1}).all()
+            self._rows = {message_id: list(rows) for message_id, rows in groupby(prefetched, attrgetter("message_id"))}
+            self._pieces = prefetch_small_blob_pieces(session, [part.pieces for part in prefetched])
+        rows = self._rows.get(message.id) or load_message_files(session, message)
+        return list(zip(rows, assemble_blobs(session, [part.pieces for part in rows], self._pieces), strict=True))
+
+
+def load_message_content(
+    session: Session, message: Message, others: Iterable[Message] = (), parts_cache: MessagePartsCache | None = None
+) -> OutgoingMessage:
+    """Rebuild a message from its stored copy, adding the attachments of ``others``.
+
+    Old messages without a stored copy have no text or files.
+    """
+    parts = (parts_cache or MessagePartsCache(1)).load_parts(session, message)
+    bodies = {part.media_type: data.decode() for part, data in parts if not part.name}
+    files = tuple(
+        MailAttachment(name=part.name, content=data, media_type=part.media_type) for part, data in parts if part.name
+    )
+    prepared = copy_fields(
+        OutgoingMessage,
+        message,
+        party_id=message.party_id or 0,
+        text=bodies.get(TEXT_MEDIA_TYPE, ""),
+        page=bodies.get(HTML_MEDIA_TYPE, ""),
+        files=files,
+        also_for=tuple(load_message_content(session, sibling) for sibling in others),
+    )
+    return replace(prepared, files=prepared.all_files, also_for=()) if prepared.also_for else prepared
+
+
+def load_personal_document(session: Session, message_id: int) -> MailAttachment | None:
+    """Load the document generated for a message's recipient, or None if no copy is stored."""
+    message = session.get_one(Message, message_id)
+    files = load_message_content(session, message).files
+    return next((file for file in files if sha256(file.content).hexdigest() == message.digest), None)
+
+
+def has_changed_since_mailing(
+    session: Session, mailing_id: int, model: type[Record], condition: ColumnElement[bool]
+) -> bool:
+    """Return whether any row of ``model`` matching the condition changed after the mailing was queued."""
+    change = journal_change.c
+    queued_entry = select(change.entry_id).where(
+        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
+    )
+    since = select(change.id).where(
+        change.entry_id > queued_entry.scalar_subquery(),
+        change.table_name == model.__tablename__,
+        exists().where(condition, model.id.between(change.first_id, change.last_id)),
+    )
+    return session.scalar(since.limit(1)) is not None
+
+
+class PendingMessage(NamedTuple):
+    """Describe a letter or e-mail about to be sent, for staleness checks. A guest has party id 0."""
+
+    session: Session
+    mailing: Mailing
+    party_ids: Collection[int]
+    address: str
+    at: datetime
+    message_id: int | None = None
+
+    def has_changed(self, model: type[Record], condition: ColumnElement[bool]) -> bool:
+        """Return whether any row of ``model`` matching the condition changed since this mail was queued."""
+        return has_changed_since_mailing(self.session, self.mailing.id, model, condition)

@@ -1,0 +1,267 @@
+"""Define the data shown by the composer and the outbox."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any
+
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.core.text_normalization import sort_name
+from secretariat.features.mail.rules import BounceReason, MessageState, SendingHaltReason
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Addressee:
+    """Hold a recipient as listed in the composer.
+
+    ``name`` is the member and ``person`` the contact who opens the letter. An empty ``email`` or ``address_lines``
+    disables that channel. With an ``exclusion_reason`` the addressee is skipped until the user includes them. A guest
+    without a party record has a negative ``party_id``.
+    """
+
+    party_id: int
+    name: str
+    sort_key: str = ""
+    number: str = ""
+    person: str = ""
+    email: str = ""
+    address_lines: tuple[str, ...] = ()
+    channel: Channel = Channel.EMAIL
+    detail: str = ""
+    document_number: str = ""  # such as an invoice number
+    exclusion_reason: Reason | None = None
+    may_be_included: bool = True
+    contact_id: int | None = None
+    has_bounced: bool = False  # gets a paper letter because the e-mail address bounced
+
+    @property
+    def delivery_mention(self) -> str:
+        """Return the delivery note printed on a registered letter, or an empty string."""
+        return format_delivery_mention(self.channel)
+
+
+def format_delivery_mention(channel: Channel) -> str:
+    """Return « Lettre recommandée avec avis de réception » for registered mail, else an empty string."""
+    return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
+
+
+def build_guest_recipient(
+    key: int, name: str, email: str, *, person: str = "", is_person: bool = False
+) -> MemberAddressee:
+    """Build a recipient who has no party record and is known only by an e-mail address.
+
+    Args:
+        key: Negative number used as the party id.
+        person: Name of the contact, if the guest is an organisation.
+    """
+    parsed_name = split_full_name(name if is_person else person)
+    return MemberAddressee(
+        party_id=key,
+        number="",
+        name=name,
+        sort_key=sort_name(name),
+        is_organisation=not is_person,
+        civility=parsed_name.civility,
+        first_name=parsed_name.first_name,
+        last_name=parsed_name.last_name,
+        function="",
+        representative=person,
+        channel=Channel.EMAIL,
+        email=email,
+        address=PostalAddress(),
+        address_lines=(),
+        address_problem=(N_("has no e-mail address"), {}),
+    )
+
+
+def build_addressee(
+    reader: MemberAddressee, detail: str = "", exclusion_reason: Reason | None = None, *, is_registered: bool = False
+) -> Addressee:
+    """Build the composer's entry for a recipient, excluded if there is no usable address.
+
+    A registered letter always needs a postal address.
+    """
+    is_out_of_reach = not reader.address_lines and (is_registered or not reader.email)
+    if is_out_of_reach:
+        exclusion_reason = reader.address_problem or (N_("has no postal address"), {})
+    return Addressee(
+        party_id=reader.party_id,
+        name=reader.name,
+        sort_key=reader.sort_key,
+        number=reader.number,
+        person=reader.representative,
+        email="" if is_registered else reader.email,
+        address_lines=reader.address_lines,
+        channel=Channel.REGISTERED if is_registered else reader.channel,
+        detail=detail,
+        exclusion_reason=exclusion_reason,
+        contact_id=reader.contact_id,
+        may_be_included=not is_out_of_reach,
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Enclosure:
+    """Describe an optional attachment, either personalised or the same for all recipients.
+
+    Attributes:
+        detail: Description shown instead of the default one.
+        make: Builds the files for a party id, if the correspondence does not generate them itself. They go with e-mails
+            only, unless ``page`` is set.
+        page: Takes the PDF being written and returns a function from a party id to the drawer of the page after that
+            party's letter, or to None.
+    """
+
+    key: str
+    label: str
+    is_personal: bool = True
+    is_selected: bool = True
+    is_printed: bool = True  # also printed after paper letters
+    detail: str = ""
+    make: Callable[[int], tuple[MailAttachment, ...]] | None = field(default=None, compare=False)
+    page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(
+        default=None, compare=False
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailAttachment:
+    """Hold the name and content of a file attached to a message."""
+
+    name: str
+    content: bytes
+    media_type: str = "application/pdf"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OutgoingMessage:
+    """Hold a rendered message for the outbox.
+
+    ``address`` is an e-mail address or the lines of an envelope. ``text`` and ``page`` (HTML) are the bodies of an
+    e-mail; a letter's PDF is in ``files``. ``also_for`` holds the messages of other members with the same address and
+    text, which are sent in the same e-mail.
+    """
+
+    party_id: int
+    name: str
+    channel: Channel
+    address: str
+    subject: str = ""
+    text: str = ""
+    page: str = ""
+    files: tuple[MailAttachment, ...] = ()
+    digest: str = ""
+    paper: str = ""
+    contact_id: int | None = None
+    replaces_id: int | None = None
+    also_for: tuple[OutgoingMessage, ...] = ()
+
+    @property
+    def all_files(self) -> tuple[MailAttachment, ...]:
+        """Return the attachments of all members who share this e-mail, without duplicates."""
+        if not self.also_for:
+            return self.files
+        return tuple({file.content: file for message in (self, *self.also_for) for file in message.files}.values())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClaimedEmail:
+    """Hold an e-mail claimed for sending; ``number`` is its ``Message-ID``, ``kind`` that of its mailing."""
+
+    number: str
+    kind: str
+    content: OutgoingMessage
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeliveryResult:
+    """Hold the result of a delivery run: the number of e-mails sent and when to run again.
+
+    ``halt`` is the reason why the rest was not sent, and ``halt_detail`` describes its cause.
+    """
+
+    sent: int = 0
+    until: datetime | None = None
+    halt: SendingHaltReason | None = None
+    halt_detail: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailingRow:
+    """Hold one line of « Envois », with message counts by channel and state.
+
+    A resent message counts once. ``reader`` names the first of ``reader_count`` recipients.
+    """
+
+    id: int
+    version: int
+    kind: str
+    about_table: str
+    about_id: int | None
+    title: str
+    sender: str
+    created_at: datetime
+    created_by: str
+    seat: str
+    held_until: datetime | None
+    is_paused: bool
+    emails: Mapping[MessageState, int] = field(default_factory=dict)
+    letters: Mapping[MessageState, int] = field(default_factory=dict)
+    reader: str = ""
+    reader_count: int = 0
+
+    def count(self, states: Collection[MessageState]) -> int:
+        """Count the e-mails and letters in the given states."""
+        return sum(counts.get(state, 0) for counts in (self.emails, self.letters) for state in states)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MessageRow:
+    """Hold one recipient's message and its delivery state.
+
+    For failed or unposted messages, ``present_address`` is the recipient's current address. ``is_ready`` is true if
+    resending may succeed, because the address changed or the failure was temporary.
+    """
+
+    id: int
+    version: int
+    mailing_id: int
+    title: str
+    party_id: int
+    name: str
+    channel: Channel
+    address: str
+    subject: str
+    state: MessageState
+    state_at: datetime
+    attempts: int
+    next_at: datetime | None
+    reply: str
+    sent_on: date | None
+    returned_on: date | None
+    return_reason: str
+    replaces_id: int | None
+    paper: str = ""
+    trouble: BounceReason | None = None
+    present_address: str = ""
+    is_ready: bool = False
+    is_about_money: bool = False
+
+
+def find_already_sent_reason(
+    previous_messages: Mapping[int | str, MessageRow], reader: MemberAddressee
+) -> Reason | None:
+    """Return the reason to exclude a recipient whose message was already sent or queued, or None."""
+    message = previous_messages.get(reader.party_id if reader.party_id > 0 else reader.email)
+    if message is None:
+        return None
+    if message.sent_on is None:
+        return N_("has one still to leave"), {}
+    return N_("was sent it on {date}"), {"date": format_date(message.sent_on)}

@@ -1,0 +1,212 @@
+"""Send the e-mails that are due from this workstation, one at a time."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from contextvars import Context
+from datetime import datetime, timedelta
+from urllib.parse import quote
+
+from secretariat.core.clock import Clock
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.features.mail.accounts import MailAccount, build_account_error
+from secretariat.features.mail.resend_guard import SentMailLog
+from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult
+from secretariat.features.mail.rules import COPY_MAILING_KIND, MessageState, SendingHaltReason
+from secretariat.features.mail.rules.smtp_providers import find_provider_by_smtp_server
+from secretariat.features.mail.rules.smtp_reply_classification import BAD_ADDRESS_REPLY
+from secretariat.features.mail.service import OutboxService
+from secretariat.features.mail.service.send_attempts import SendOutcome
+from secretariat.formats.eml_writer import (
+    Attachment,
+    ComposedMail,
+    InvalidMailAddressError,
+    build_eml_bytes,
+    to_ascii_address,
+)
+from secretariat.net.smtp_client import (
+    MailConnectionError,
+    MailConnectionFault,
+    SmtpConnection,
+    SmtpOutcome,
+    SmtpResult,
+)
+
+_HALTS = {
+    MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),
+    MailConnectionFault.PASSWORD: (SendingHaltReason.PASSWORD, 60),
+    MailConnectionFault.BUSY: (SendingHaltReason.LIMIT, 15),
+}
+"""By connection fault, the reason for pausing delivery and the minutes before the next attempt."""
+_KINDS_WITH_UNSUBSCRIBE = frozenset({"newsletter"})
+_MAX_PACE_S = 60
+
+
+class MailSender:
+    """Send queued e-mails, one run at a time and one message every ``pace_s`` seconds.
+
+    Slows down when the server reports a rate limit.
+    """
+
+    pace_s = 1.0
+
+    def __init__(self, outbox: OutboxService, accounts: Callable[[], Sequence[MailAccount]], clock: Clock) -> None:
+        self._outbox, self._accounts, self._clock = outbox, accounts, clock
+        self._lock = threading.Lock()
+        self._progress = Progress()
+
+    def stop(self) -> None:
+        """Stop sending, and wait for the current message to finish."""
+        self._progress.cancel()
+        with self._lock:
+            return
+
+    def deliver(self, progress: Progress) -> DeliveryResult:
+        """Send all due e-mails, after marking as uncertain those interrupted by a crash or a disconnection."""
+        with self._lock:
+            self._progress = progress
+            # Use a fresh context: a retried operation replays earlier results, which would send messages twice.
+            return Context().run(self._deliver_all_accounts, progress)
+
+    def _deliver_all_accounts(self, progress: Progress) -> DeliveryResult:
+        accounts = self._accounts()
+        senders = [account.address for account in accounts]
+        has_changed = bool(self._outbox.mark_interrupted_uncertain())
+        halted = None
+        sent = 0
+        for account in accounts:
+            due = self._outbox.find_next_due_time([account.address])
+            if due is not None and due <= self._clock.now() and not progress.is_cancelled:
+                result = _AccountDelivery(self._outbox, account, self._clock, progress, self.pace_s).run()
+                sent, has_changed = sent + result.sent, True
+                halted = result if result.halt else halted
+        if has_changed:
+            self._outbox.finish_delivery_run()
+        if halted is not None:
+            return DeliveryResult(sent=sent, until=halted.until, halt=halted.halt, halt_detail=halted.halt_detail)
+        lacks_account = self._outbox.is_sender_account_missing(senders)
+        return DeliveryResult(
+            sent=sent,
+            until=self._outbox.find_next_due_time(senders),
+            halt=SendingHaltReason.ACCOUNT if lacks_account else None,
+        )
+
+
+class _AccountDelivery:
+    """Send all due e-mails of one account over one SMTP connection."""
+
+    def __init__(
+        self, outbox: OutboxService, account: MailAccount, clock: Clock, progress: Progress, pace_s: float
+    ) -> None:
+        self._outbox, self._account, self._clock, self._progress = outbox, account, clock, progress
+        self._pace_s = pace_s
+        self._sent_count, self._sent_log = 0, SentMailLog()
+        self._pending_result: SendOutcome | None = None  # outcome of the last message, not saved yet
+        self._host = find_provider_by_smtp_server(account.server)
+        self._quota = self._compute_quota()
+
+    def _compute_quota(self) -> int | None:
+        """Return how many more messages the mail provider accepts for now, or None if there is no limit."""
+        if self._host is None or not self._host.max_emails:
+            return None
+        since = self._clock.now() - timedelta(hours=self._host.hours)
+        return self._host.max_emails - self._outbox.count_sent_since(self._account.address, since)
+
+    def run(self) -> DeliveryResult:
+        """Send until nothing is due, the run is cancelled, or the server accepts no more."""
+        if not self._account.has_password:
+            return self._build_halted_result(SendingHaltReason.UNTYPED, 1, self._account.address)
+        with self._account.create_smtp_connection() as connection, closing(self._sent_log), closing(self):
+            while not self._progress.is_cancelled:
+                began = time.monotonic()
+                if self._quota is not None and self._sent_count >= self._quota:
+                    return self._build_halted_result(SendingHaltReason.LIMIT, 60, self._host.name if self._host else "")
+                try:
+                    if not connection.is_open:
+                        self.close()
+                        connection.open()
+                    due = self._outbox.claim_next_email(self._account.address, self._pending_result)
+                    self._pending_result = None
+                    if due is None:
+                        break
+                    self._send(connection, due)
+                except MailConnectionError as fault:
+                    if fault.fault is not MailConnectionFault.BUSY or not self._slow_down():
+                        halt, minutes = _HALTS.get(fault.fault, (SendingHaltReason.SERVER, 15))
+                        return self._build_halted_result(halt, minutes, self._format_halt_detail(halt, fault))
+                if time.monotonic() < began + self._pace_s:
+                    self.close()
+                self._progress.sleep(max(began + self._pace_s - time.monotonic(), 0))
+        return DeliveryResult(sent=self._sent_count)
+
+    def close(self) -> None:
+        """Save the outcome of the last message, which is otherwise saved when the next one is fetched."""
+        if self._pending_result is not None:
+            self._outbox.record_outcome(*self._pending_result)
+            self._pending_result = None
+
+    def _format_halt_detail(self, halt: SendingHaltReason, fault: MailConnectionError) -> str:
+        name = self._host.name if self._host else self._account.server
+        return str(build_account_error(self._account, fault)) if halt is SendingHaltReason.SERVER else name
+
+    def _build_halted_result(self, halt: SendingHaltReason, minutes: int, detail: str) -> DeliveryResult:
+        return DeliveryResult(
+            sent=self._sent_count, until=self._clock.now() + timedelta(minutes=minutes), halt=halt, halt_detail=detail
+        )
+
+    def _slow_down(self) -> bool:
+        """Double the delay between messages and return whether it is still within the maximum."""
+        self._pace_s = max(2 * self._pace_s, 1)
+        return self._pace_s <= _MAX_PACE_S
+
+    def _send(self, connection: SmtpConnection, due: ClaimedEmail) -> None:
+        if due.number in self._sent_log:  # already sent from a copy of this file
+            self._pending_result = due.number, MessageState.UNCERTAIN, ""
+            return
+        try:
+            content = build_eml_bytes(build_outbox_mail(due, self._account, self._clock.now()))
+            recipient = to_ascii_address(due.content.address)
+        except InvalidMailAddressError:
+            content = b""
+        try:
+            answer = (
+                connection.send(self._account.address, recipient, content)
+                if content
+                else SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
+            )
+        except MailConnectionError as fault:
+            self._outbox.requeue(due.number, defer=fault.fault is MailConnectionFault.BUSY)
+            raise
+        if answer.outcome in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
+            self._sent_log.add(due.number)
+        self._pending_result = due.number, MessageState(answer.outcome.value), answer.reply
+        self._sent_count += answer.outcome is SmtpOutcome.ACCEPTED
+
+
+def build_outbox_mail(
+    due: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
+) -> ComposedMail:
+    """Build the e-mail for an outbox message; without ``account``, build a draft with no sender."""
+    content, unsubscribe_subject = due.content, _("No more letters")
+    can_unsubscribe = due.kind in _KINDS_WITH_UNSUBSCRIBE or (
+        due.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page
+    )
+    return ComposedMail(
+        name=content.name,
+        email=content.address,
+        subject=content.subject,
+        text=content.text,
+        page=content.page,
+        attachments=tuple(
+            Attachment(name=file.name, content=file.content, kind=file.media_type) for file in content.files
+        ),
+        sender=account.address if account else "",
+        sender_name=account.name if account else "",
+        number=due.number,
+        at=sent_at,
+        unsubscribe_subject=unsubscribe_subject if can_unsubscribe else "",
+    )

@@ -1,0 +1,296 @@
+"""Queue prepared messages in the outbox, and pause or withdraw them before they are sent."""
+
+from __future__ import annotations
+
+import pickle
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from tempfile import TemporaryFile
+from typing import IO, Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, case, func, select, update
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.locale_formatting import format_date, format_time
+from secretariat.core.progress import Progress
+from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
+from secretariat.db.change_journal import RowChange, journal_change
+from secretariat.db.undo import UndoLog
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.models import Mailing, Message, MessageFile
+from secretariat.features.mail.queries import (
+    HTML_MEDIA_TYPE,
+    TEXT_MEDIA_TYPE,
+    has_combined_attachments,
+    load_current_addresses,
+    load_message_content,
+)
+from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
+from secretariat.features.mail.rules import (
+    COPY_MAILING_KIND,
+    MANUAL_SEND_STATES,
+    UNSENT_STATES,
+    MessageState,
+    StaleReason,
+)
+from secretariat.features.mail.rules.smtp_reply_classification import (
+    BAD_ADDRESS_REPLY,
+    TOO_LARGE_REPLY,
+    classify_bounce,
+)
+from secretariat.features.mail.service.outbox_service_base import (
+    OutboxBase,
+    build_message_columns,
+    format_recipient_names,
+)
+from secretariat.features.members.rules import Channel
+
+_WITHDRAW_ACTION = "mailing.take_back"
+_INSERT_BATCH_SIZE = 250
+
+
+class NothingToSendError(UserError):
+    """Raised when a mailing has no message that can be sent."""
+
+
+class AlreadySentError(UserError):
+    """Raised when a mailing cannot be withdrawn because part of it was sent."""
+
+
+class EnqueueActions(OutboxBase):
+    """Queue, pause and withdraw mailings."""
+
+    def register_counters(self, log: UndoLog) -> None:
+        """Register the undo handlers that withdraw a mailing as long as none of it was sent."""
+        log.register(_WITHDRAW_ACTION, self._withdraw)
+        log.add_guard(_guard_sent_messages)
+
+    def enqueue(self, command: QueueMailing, progress: Progress | None = None) -> int:
+        """Queue a mailing atomically and return its id. Raises ``NothingToSendError``.
+
+        Messages are first spooled to a temporary file, so that generating them neither fills the memory nor holds the
+        write lock.
+        """
+        with TemporaryFile() as spool:
+            count = _spool_messages(command, spool, progress)
+            spool.seek(0)
+            with self._store.write(N_("“{title}” given to the outbox"), title=command.title) as unit:
+                held_until = unit.now + timedelta(seconds=command.held_s)
+                mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
+                mailing.created_by, mailing.seat, mailing.written_in = (
+                    unit.actor,
+                    unit.workstation,
+                    self._get_file_identity(),
+                )
+                unit.add(mailing)
+                self._on_queued(unit, mailing, command.stamp)
+                for start in range(0, count, _INSERT_BATCH_SIZE):
+                    block = [pickle.load(spool) for _index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
+                    _insert_messages(unit, mailing.id, block)
+                _withdraw_superseded(unit, mailing)
+                unit.set_undo_handler(_WITHDRAW_ACTION, id=mailing.id)
+                return mailing.id
+
+    def withdraw(self, mailing_id: int) -> str:
+        """Undo the queueing of a mailing (« Retenir ») and return the label of the undone action.
+
+        Raises ``AlreadySentError``.
+        """
+        change = journal_change.c
+        of_mailing = (change.table_name == Mailing.__tablename__, change.first_id == mailing_id)
+        query = select(change.entry_id).where(*of_mailing, change.operation == "insert")
+        with self._store.read() as unit:
+            entry_id = unit.session.scalar(query)
+        if entry_id is None:
+            raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+        log = UndoLog(self._store)
+        self.register_counters(log)
+        return log.undo(entry_id)
+
+    def _withdraw(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
+        mailing = unit.get(Mailing, int(values["id"]))
+        in_mailing = Message.mailing_id == mailing.id
+        is_unsent = Message.state.in_({MessageState.WAITING, MessageState.REFUSED, *MANUAL_SEND_STATES})
+        unit.session.execute(
+            update(Message)
+            .where(in_mailing, is_unsent, Message.attempts == 0)
+            .values(state=MessageState.WITHDRAWN, state_at=unit.now, version=Message.version + 1)
+        )
+        if unit.session.scalar(select(func.count()).where(in_mailing, Message.state != MessageState.WITHDRAWN)):
+            raise AlreadySentError(
+                N_("“{title}” has begun to leave: what was sent cannot be called back. “Suspend” keeps the rest here."),
+                title=mailing.title,
+            )
+        _restore_superseded(unit, mailing)
+
+    def pause(self, mailing_id: int) -> None:
+        """Pause a mailing (« Suspendre »); the e-mail in transmission is completed."""
+        self._set_paused(mailing_id, N_("“{title}” suspended"), is_paused=True)
+
+    def resume(self, mailing_id: int) -> None:
+        """Resume sending a paused mailing (« Reprendre »)."""
+        self._set_paused(mailing_id, N_("“{title}” goes on leaving"), is_paused=False)
+
+    def cancel_remaining(self, mailing_id: int) -> None:
+        """Permanently withdraw a mailing's unsent e-mails and letters. Raises ``NothingToSendError``."""
+        with self._store.write(N_("Mailing given up")) as unit:
+            mailing = unit.get(Mailing, mailing_id)
+            waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(UNSENT_STATES))
+            if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
+                raise NothingToSendError(N_("Nothing of this mailing is waiting any more."))
+            unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
+            for message in rest:
+                message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.GIVEN_UP
+            unit.is_undoable = False  # if new messages follow, an undo would produce duplicates
+
+    def send_copy(self, message_id: int, sender: str) -> int:
+        """Queue a copy of an e-mail to the recipient's current address; return the new mailing's id.
+
+        The original remains the proof of the sending date.
+        """
+        with self._store.read() as unit:
+            message = unit.get(Message, message_id)
+            mailing = unit.get(Mailing, message.mailing_id)
+            address = load_current_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
+            if not address or has_combined_attachments(unit.session, message):
+                address = message.address
+            copy = replace(load_message_content(unit.session, message), address=address, replaces_id=None)
+            title = _("Copy: {title}", title=mailing.title)
+        return self.enqueue(QueueMailing(kind=COPY_MAILING_KIND, title=title, sender=sender, messages=[copy]))
+
+    def _set_paused(self, mailing_id: int, label: str, *, is_paused: bool) -> None:
+        with self._store.write(label) as unit:
+            mailing = unit.get(Mailing, mailing_id)
+            unit.label(label, title=mailing.title)
+            mailing.is_paused = is_paused
+
+
+def _withdraw_superseded(unit: WriteUnit, mailing: Mailing) -> None:
+    """Withdraw unsent earlier messages of the same kind, about the same record, to the same recipients."""
+    if mailing.about_id is None:
+        return
+    party_ids = select(Message.party_id).where(Message.mailing_id == mailing.id)
+    guests = select(Message.address).where(Message.mailing_id == mailing.id, Message.party_id.is_(None))
+    is_reader = Message.party_id.in_(party_ids) | (Message.party_id.is_(None) & Message.address.in_(guests))
+    is_unsent = Message.state.in_({MessageState.WAITING, *MANUAL_SEND_STATES}) & (Message.attempts == 0)
+    withdrawn = {"state": MessageState.WITHDRAWN, "state_at": mailing.created_at, "version": Message.version + 1}
+    unit.session.execute(update(Message).where(_in_earlier_mailings(mailing), is_unsent, is_reader).values(withdrawn))
+    # Journal an empty change, so that the record cannot be undone once mail refers to it.
+    unit.row_changes.append(RowChange(mailing.about_table, mailing.about_id, mailing.about_id, "update", {}, {}))
+
+
+def _restore_superseded(unit: WriteUnit, mailing: Mailing) -> None:
+    """Requeue the messages that a withdrawn mailing had superseded."""
+    previous_state = case(
+        (Message.channel != Channel.EMAIL, MessageState.PRINTED),
+        (Message.number == "", MessageState.DRAFTED),
+        else_=MessageState.WAITING,
+    )
+    replaced = (Message.state == MessageState.WITHDRAWN, Message.state_at == mailing.created_at)
+    waiting = {"state": previous_state, "state_at": unit.now, "version": Message.version + 1}
+    unit.session.execute(update(Message).where(_in_earlier_mailings(mailing), *replaced).values(waiting))
+    unit.mark_table_changed(Message)
+
+
+def _in_earlier_mailings(mailing: Mailing) -> ColumnElement[bool]:
+    """Build the SQL condition for messages of earlier mailings of the same kind about the same record."""
+    same = select(Mailing.id).where(
+        Mailing.kind == mailing.kind, Mailing.about_table == mailing.about_table, Mailing.about_id == mailing.about_id
+    )
+    return Message.mailing_id.in_(same) & (Message.mailing_id < mailing.id)
+
+
+def _guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
+    """Reject a redo that would send mail, and an undo of a sent message or of its address."""
+    message_changes = [change for change in images if change.table == Message.__tablename__]
+    inserted = {change.first_id for change in message_changes if change.operation == "insert"}
+    corrected = {
+        change.first_id
+        for change in message_changes
+        if change.operation == "update" and "address" in (change.after or {})
+    }
+    query = select(Message).where(Message.id.in_(inserted | corrected)).order_by(Message.id).with_for_update()
+    messages = unit.session.scalars(query).all() if inserted or corrected else []
+    if any(not change.first_id for change in message_changes) or not inserted <= {message.id for message in messages}:
+        raise UserError(N_("What was held back does not leave by “Redo”. Open it again, then send it."))
+    if sent := [message for message in messages if message.state not in UNSENT_STATES | {MessageState.WITHDRAWN}]:
+        sent_at = min(message.state_at for message in sent).astimezone(ZoneInfo(load_time_zone(unit.session)))
+        raise AlreadySentError(
+            N_("Sent to {name} on {date} at {time} already: what has left cannot be called back."),
+            name=format_recipient_names(sent),
+            date=format_date(sent_at.date()),
+            time=format_time(sent_at.time()),
+        )
+
+
+def _spool_messages(command: QueueMailing, spool: IO[bytes], progress: Progress | None) -> int:
+    """Write the packed messages to a temporary file and return their count."""
+    packer, count, reply = BlobPacker(), 0, ""
+    can_send = False
+    for message in command.messages:
+        reply = _predict_rejection(message)
+        can_send = can_send or not reply
+        new_pieces: dict[str, tuple[int, bytes]] = {}
+        files = [
+            _pack_parts(member_message, packer, new_pieces, with_files=reply != TOO_LARGE_REPLY)
+            for member_message in (message, *message.also_for)
+        ]
+        pickle.dump((_build_rows(message, command.sender, reply), files, new_pieces), spool)
+        count += 1
+        if progress is not None:
+            progress.update(count, 0, _("Writing the messages"))
+    if not count:
+        raise NothingToSendError(N_("Choose at least one person."))
+    if not can_send:
+        raise NothingToSendError(N_("Nothing can leave: {reason}."), reason=_(classify_bounce(reply).label).lower())
+    return count
+
+
+def _predict_rejection(message: OutgoingMessage) -> str:
+    """Return a simulated SMTP error for an invalid address or oversized files, else an empty string."""
+    if message.channel is not Channel.EMAIL:
+        return ""
+    try:
+        check_email(message.address)
+    except InvalidIdentifierError:
+        return BAD_ADDRESS_REPLY
+    return TOO_LARGE_REPLY if sum(len(file.content) for file in message.all_files) > MAX_ATTACHMENT_SIZE else ""
+
+
+def _pack_parts(
+    message: OutgoingMessage, packer: BlobPacker, new_pieces: dict[str, tuple[int, bytes]], *, with_files: bool
+) -> list[dict[str, Any]]:
+    """Return the rows of a message's parts, adding the chunks not yet packed to ``new_pieces``."""
+    bodies = ((message.text, TEXT_MEDIA_TYPE), (message.page, HTML_MEDIA_TYPE))
+    body_parts = [MailAttachment(name="", content=text.encode(), media_type=kind) for text, kind in bodies if text]
+    rows = []
+    for position, part in enumerate([*body_parts, *(message.files if with_files else ())]):
+        pieces, new = packer.pack(part.content, similarity_key=part.media_type)
+        new_pieces |= new
+        rows.append({"position": position, "name": part.name, "media_type": part.media_type, "pieces": pieces})
+    return rows
+
+
+def _build_rows(message: OutgoingMessage, sender: str, reply: str) -> list[dict[str, Any]]:
+    """Build one row per member who shares the message, all with the same ``Message-ID``."""
+    first, *others = (build_message_columns(member_message, sender) for member_message in (message, *message.also_for))
+    refused = {"state": MessageState.REFUSED, "reply": reply} if reply else {}
+    return [row | {"number": first["number"]} | refused for row in (first, *others)]
+
+
+def _insert_messages(unit: WriteUnit, mailing_id: int, block: Sequence[tuple[Any, Any, Any]]) -> None:
+    rows = [{**row, "mailing_id": mailing_id, "state_at": unit.now} for group, _files, _fresh in block for row in group]
+    ids = unit.insert_rows(Message, rows)
+    store_blob_pieces(
+        unit.session, {digest: piece for _own, _parts, new_pieces in block for digest, piece in new_pieces.items()}
+    )
+    parts_by_message = zip(ids, (parts for _own, files, _fresh in block for parts in files), strict=True)
+    files = [{**part, "message_id": message_id} for message_id, parts in parts_by_message for part in parts]
+    unit.insert_rows(MessageFile, files)

@@ -1,0 +1,100 @@
+"""Provide the base class and helpers shared by the parts of the outbox service."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from typing import Any
+
+from sqlalchemy import bindparam, select
+
+from secretariat.core.i18n import N_
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rows import OutgoingMessage
+from secretariat.features.mail.rules import IN_PROGRESS_STATES, MANUAL_SEND_STATES, MessageState, StaleReason
+from secretariat.features.members.rules import Channel
+from secretariat.formats.eml_writer import generate_message_id
+
+# Messages are sent in id order, so descending order finds a pending one fast. Abandoned ones count as unsent.
+_FIND_UNSENT = (
+    select(Message.id)
+    .where(Message.mailing_id == bindparam("mailing"))
+    .where(
+        Message.state.in_(IN_PROGRESS_STATES | MANUAL_SEND_STATES)
+        | Message.reply.in_((StaleReason.GIVEN_UP.value, StaleReason.KEPT.value))
+    )
+    .order_by(Message.id.desc())
+    .limit(1)
+)
+
+MailingQueuedHook = Callable[[WriteUnit, Mailing, str], None]
+MailingSentHook = Callable[[WriteUnit, Mailing], None]
+StaleCheck = Callable[[PendingMessage], StaleReason | None]
+
+
+class OutboxBase(BaseService):
+    """Hold the hooks shared by the outbox actions.
+
+    Args:
+        on_queued: May reject a mailing whose stamp shows that its source record has changed.
+        stale_check: Called before each e-mail is sent; returning a reason withdraws the e-mail.
+        on_sent: Called in the same transaction when a mailing has nothing left to send.
+    """
+
+    def __init__(
+        self,
+        store: Store,
+        *,
+        on_queued: MailingQueuedHook = lambda _unit, _mailing, _stamp: None,
+        stale_check: StaleCheck = lambda _message: None,
+        on_sent: MailingSentHook = lambda _unit, _mailing: None,
+    ) -> None:
+        super().__init__(store)
+        self._on_queued, self._stale_check, self._on_sent = on_queued, stale_check, on_sent
+        self._notified_at = 0.0
+
+    def _get_file_identity(self) -> str:
+        """Return the inode and name of the database file, which differ for a copy; empty on a server."""
+        file = self._store.file
+        return f"{file.stat().st_ino}:{file.name}" if file is not None else ""
+
+    def _mark_automatic(self, unit: WriteUnit) -> None:
+        """Mark the unit as done by the program, so that the user is not notified and cannot undo it."""
+        unit.workstation, unit.is_undoable = "", False
+
+    def _find_stale_reason(self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any]) -> StaleReason | None:
+        """Return why the messages of one letter or e-mail must no longer be sent, or None."""
+        party_ids = [message.party_id or 0 for message in messages]
+        first, now = messages[0], self._store.clock.now()
+        return self._stale_check(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))
+
+    def _notify_if_fully_sent(self, unit: WriteUnit, mailing_id: int) -> None:
+        unit.session.flush()
+        if unit.session.scalar(_FIND_UNSENT, {"mailing": mailing_id}) is not None:
+            return
+        mailing, change_count = unit.get(Mailing, mailing_id), len(unit.row_changes)
+        self._on_sent(unit, mailing)
+        unit.session.flush()
+        if len(unit.row_changes) > change_count and not unit.message:
+            unit.label(N_("“{title}” has left entirely"), title=mailing.title)
+
+
+def format_recipient_names(messages: Collection[Message]) -> str:
+    """Join the names of the first three recipients, with an ellipsis if there are more."""
+    names = [message.name for message in messages]
+    return ", ".join(names[:3]) + ("…" if len(names) > 3 else "")
+
+
+def build_message_columns(message: OutgoingMessage, sender: str) -> dict[str, Any]:
+    """Return the column values of a new message.
+
+    An e-mail gets a ``Message-ID``, except a draft (no ``sender``), which gets it from the mail client.
+    """
+    is_email = message.channel is Channel.EMAIL
+    state = MessageState.PRINTED if not is_email else MessageState.WAITING if sender else MessageState.DRAFTED
+    number = generate_message_id(sender) if is_email and sender else ""
+    party_id = message.party_id if message.party_id > 0 else None
+    return Message.column_values(message) | {"party_id": party_id, "state": state, "number": number}

@@ -1,0 +1,287 @@
+"""Claim queued e-mails for the mail sender and record the outcome of each.
+
+An e-mail is claimed before transmission and finished after the server's reply. If interrupted in between, it is never
+resent automatically: it becomes uncertain and a user decides.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import namedtuple
+from collections.abc import Collection, Sequence
+from datetime import date, datetime, timedelta
+from hashlib import sha256
+from operator import attrgetter
+from typing import Any
+
+from sqlalchemy import Select, Update, and_, bindparam, func, or_, select, update
+
+from secretariat.db.change_journal import counter
+from secretariat.db.column_types import UtcDateTime
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.mail import queries
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rows import ClaimedEmail
+from secretariat.features.mail.rules import QUEUED_STATES, MessageState, StaleReason
+from secretariat.features.mail.rules.smtp_reply_classification import compute_retry_time
+from secretariat.features.mail.service.outbox_service_base import OutboxBase
+
+_SENDING_TIMEOUT = timedelta(minutes=3)  # after this an e-mail is uncertain, although the reply may still arrive
+_NOTIFY_INTERVAL_S = 2.0
+_PREFETCH_COUNT = 32
+
+SendOutcome = tuple[str, MessageState, str]
+"""The ``Message-ID`` of an e-mail, its resulting state and the server's reply."""
+
+
+class SendQueueActions(OutboxBase):
+    """Manage the send queue. These actions are in no undo history, and notify screens only periodically."""
+
+    _mailing_cache: tuple[Mailing, str, queries.MessagePartsCache] | None = None
+
+    def _load_cached_mailing(self, unit: WriteUnit, mailing_id: int) -> tuple[Mailing, str, queries.MessagePartsCache]:
+        """Return (detached mailing, time zone, parts cache), cached for one delivery run."""
+        cached = self._mailing_cache
+        if cached is None or cached[0].id != mailing_id:
+            copy = Mailing(id=mailing_id, **Mailing.column_values(unit.get(Mailing, mailing_id)))
+            cached = self._mailing_cache = (
+                copy,
+                load_time_zone(unit.session),
+                queries.MessagePartsCache(_PREFETCH_COUNT),
+            )
+        return cached
+
+    def claim_next_email(self, sender: str, previous_outcome: SendOutcome | None = None) -> ClaimedEmail | None:
+        """Claim the next due e-mail of a sender address, so that no other workstation sends it.
+
+        Stale e-mails are withdrawn on the way. ``previous_outcome`` is recorded in the same transaction, which halves
+        the time. Returns None if nothing is due.
+        """
+        with self._store.write("") as unit:
+            self._mark_automatic(unit)
+            previous_mailing_id = (
+                self._record_outcome(unit, *previous_outcome) if previous_outcome is not None else None
+            )
+            while claimed := _claim(unit, sender):
+                message, *others = claimed
+                mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
+                if previous_mailing_id is not None and previous_mailing_id != mailing.id:
+                    self._notify_if_fully_sent(unit, previous_mailing_id)
+                previous_mailing_id, number = mailing.id, message.number
+                if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
+                    content = queries.load_message_content(unit.session, message, others, parts_cache)
+                    return ClaimedEmail(number=number, kind=mailing.kind, content=content)
+                # other members at this address still get the e-mail
+                if stale_reason in (StaleReason.MERGED, StaleReason.DECEASED):
+                    ids = [row.id for row in claimed if self._find_stale_reason(unit, mailing, [row]) is stale_reason]
+                    withdrawal = {
+                        "state": MessageState.WITHDRAWN,
+                        "reply": stale_reason,
+                        "attempts": _COLUMNS.attempts - 1,
+                    }
+                    unit.session.connection().execute(_UPDATE_MESSAGE.where(_COLUMNS.id.in_(ids)).values(withdrawal))
+                    _change_state(unit, number, {MessageState.SENDING}, MessageState.WAITING, attempts_delta=-1)
+                else:
+                    _change_state(
+                        unit,
+                        number,
+                        {MessageState.SENDING},
+                        MessageState.WITHDRAWN,
+                        attempts_delta=-1,
+                        reply=stale_reason,
+                    )
+            if previous_mailing_id is not None:
+                self._notify_if_fully_sent(unit, previous_mailing_id)
+        return None
+
+    def requeue(self, number: str, *, defer: bool = False) -> None:
+        """Return a claimed but unsent e-mail to the queue, without counting an attempt.
+
+        ``number`` is its ``Message-ID``. With ``defer``, other e-mails are sent first.
+        """
+        with self._store.write("") as unit:
+            state = MessageState.LATER if defer else MessageState.WAITING
+            next_at = compute_retry_time(1, unit.now) if defer else None
+            _change_state(unit, number, {MessageState.SENDING}, state, attempts_delta=-1, next_at=next_at)
+
+    def record_outcome(self, number: str, state: MessageState, reply: str = "") -> None:
+        """Record the resulting state and server reply of the e-mail whose ``Message-ID`` is ``number``."""
+        with self._store.write("") as unit:
+            self._mark_automatic(unit)
+            if (mailing_id := self._record_outcome(unit, number, state, reply)) is not None:
+                self._notify_if_fully_sent(unit, mailing_id)
+
+    def _record_outcome(self, unit: WriteUnit, number: str, state: MessageState, reply: str) -> int | None:
+        """Record an e-mail's outcome and return its mailing id, or None if an outcome was already recorded."""
+        next_at = None
+        if state is MessageState.LATER:
+            attempts = unit.session.scalar(select(Message.attempts).where(Message.number == number).limit(1))
+            next_at = compute_retry_time(attempts or 1, unit.now)
+        # A late reply may settle an uncertain e-mail, but must not schedule an automatic retry.
+        from_states = {MessageState.SENDING} | ({MessageState.UNCERTAIN} if next_at is None else set())
+        if state is MessageState.LATER and next_at is None:
+            state = MessageState.REFUSED
+        zone = self._mailing_cache[1] if self._mailing_cache else load_time_zone(unit.session)
+        sent_on = self._store.clock.today(zone) if state is MessageState.ACCEPTED else None
+        if not (
+            updated := _change_state(unit, number, from_states, state, reply=reply, next_at=next_at, sent_on=sent_on)
+        ):
+            return None
+        if time.monotonic() - self._notified_at > _NOTIFY_INTERVAL_S:
+            self._notified_at = time.monotonic()
+            unit.mark_table_changed(Message)
+        return int(updated[0].mailing_id)
+
+    def finish_delivery_run(self) -> None:
+        """Clear the mailing cache and make screens and other workstations reload the messages."""
+        self._mailing_cache = None
+        with self._store.write("") as unit:
+            self._mark_automatic(unit)
+            unit.mark_table_changed(Message)
+
+    def mark_interrupted_uncertain(self) -> int:
+        """Mark e-mails stuck in sending after a crash or disconnection as uncertain; return their count."""
+        with self._store.read() as unit:
+            cutoff = self._store.clock.now() - _SENDING_TIMEOUT
+            is_stuck = (Message.state == MessageState.SENDING, Message.state_at <= cutoff)
+            numbers = unit.session.scalars(select(Message.number).where(*is_stuck).distinct()).all()
+        for number in numbers:
+            self.record_outcome(number, MessageState.UNCERTAIN)
+        return len(numbers)
+
+    def mark_queued_uncertain(self, *, except_own: bool = False) -> None:
+        """Mark queued e-mails as uncertain because the database is a copy or a restored backup.
+
+        They may have been sent or withdrawn since, so a user decides. ``except_own`` skips e-mails queued at this
+        workstation or in this very file.
+        """
+        waiting = select(Message.number).join(Mailing).where(Message.state.in_(QUEUED_STATES))
+        with self._store.read() as unit:
+            elsewhere = (Mailing.seat != self._store.workstation, Mailing.written_in != self._get_file_identity())
+            numbers = set(unit.session.scalars(waiting.where(*elsewhere) if except_own else waiting))
+        if numbers:
+            with self._store.write("") as unit:
+                for number in numbers:
+                    _change_state(unit, number, QUEUED_STATES, MessageState.UNCERTAIN)
+
+    def find_next_due_time(self, senders: Collection[str]) -> datetime | None:
+        """Return when the queue next needs processing for these senders, or None; a past time means now."""
+        due_at = func.coalesce(Message.next_at, Mailing.held_until, Mailing.created_at)
+        with self._store.read() as unit:
+            due = unit.session.scalar(_select_queued(func.min(due_at)).where(Mailing.sender.in_(senders)))
+            sent = unit.session.scalar(select(func.min(Message.state_at)).where(Message.state == MessageState.SENDING))
+        return min(filter(None, (due, sent and sent + _SENDING_TIMEOUT)), default=None)
+
+    def is_sender_account_missing(self, senders: Collection[str]) -> bool:
+        """Return whether e-mails queued at this workstation need a sender address not in ``senders``."""
+        conditions = (Mailing.seat == self._store.workstation, Mailing.sender.not_in(senders))
+        with self._store.read() as unit:
+            return unit.session.scalar(_select_queued(Message.id).where(*conditions).limit(1)) is not None
+
+    def count_sent_since(self, sender: str, since: datetime) -> int:
+        """Count the e-mails from a sender address that were accepted after the given time."""
+        lately = (Mailing.created_at > since - timedelta(days=7), Message.state_at > since)
+        count = select(func.count(Message.number.distinct())).join(Mailing).where(Mailing.sender == sender, *lately)
+        with self._store.read() as unit:
+            return unit.session.scalar(count.where(Message.state == MessageState.ACCEPTED)) or 0
+
+    def load_mailbox_position(self, mailbox: str) -> int:
+        """Return the number of the first unexamined message in a mailbox, or 0 if it was never read."""
+        with self._store.read() as unit:
+            return (
+                unit.session.scalar(select(counter.c.next).where(counter.c.series == _build_counter_name(mailbox))) or 0
+            )
+
+    def save_mailbox_position(self, mailbox: str, last: int) -> None:
+        """Save the number of the last examined message in a mailbox, so that all workstations resume after it."""
+        with self._store.write("") as unit:
+            unit.take_number(_build_counter_name(mailbox))
+            unit.reserve_numbers(_build_counter_name(mailbox), last)
+
+
+def _build_counter_name(mailbox: str) -> str:
+    return f"mailbox-{sha256(mailbox.encode()).hexdigest()[:32]}"
+
+
+def _claim(unit: WriteUnit, sender: str) -> list[Any]:
+    """Mark the next due e-mail as sending; return one row per recipient, or none if nothing is due."""
+    execute, parameters = unit.session.connection().execute, {"sender": sender, "now": unit.now}
+    for query, claim in _CLAIM_STATEMENTS:
+        # On a server another workstation may have claimed it first.
+        while not (claimed := execute(claim, parameters).all()) and execute(query, parameters).first() is not None:
+            continue
+        if claimed:
+            return sorted((_Claimed(*row) for row in claimed), key=attrgetter("id"))
+    return []
+
+
+def _change_state(
+    unit: WriteUnit,
+    number: str,
+    states: Collection[MessageState],
+    state: MessageState,
+    *,
+    attempts_delta: int = 0,
+    reply: str = "",
+    next_at: datetime | None = None,
+    sent_on: date | None = None,
+) -> Sequence[Any]:
+    """Change the state of an e-mail if it is still in one of ``states`` (at most two).
+
+    Returns one row with the mailing id per recipient.
+    """
+    changed = unit.session.connection().execute(
+        _UPDATE_STATE,
+        {
+            "of": number,
+            "either": min(states),
+            "other": max(states),
+            "to": state,
+            "at": unit.now,
+            "more": attempts_delta,
+            "said": reply,
+            "again": next_at,
+            "left": sent_on,
+        },
+    )
+    return changed.all()
+
+
+def _select_queued(*columns: Any) -> Select[Any]:
+    query = select(*columns).select_from(Message).join(Mailing, Mailing.id == Message.mailing_id)
+    return query.where(Message.state.in_(QUEUED_STATES), Mailing.is_paused.is_(False))
+
+
+def _build_claim_statements(state: MessageState) -> tuple[Select[Any], Update]:
+    """Build the statements that find and claim the next due e-mail in a state."""
+    now = bindparam("now", type_=UtcDateTime())
+    is_due = and_(*(or_(until.is_(None), until <= now) for until in (Mailing.held_until, Message.next_at)))
+    query = _select_queued(Message.number).where(Message.state == state, Mailing.sender == bindparam("sender"), is_due)
+    query = query.order_by(Message.id).limit(1).correlate(None)
+    claim = _UPDATE_MESSAGE.where(_COLUMNS.number == query.scalar_subquery(), _COLUMNS.state == state).values(
+        state=MessageState.SENDING, state_at=now, attempts=_COLUMNS.attempts + 1, reply="", next_at=None, sent_on=None
+    )
+    return query, claim.returning(*_COLUMNS)
+
+
+_COLUMNS = Message.__table__.c
+_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a message, to be looked at
+_UPDATE_MESSAGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
+# One query per state, so that the next e-mail is found without scanning the whole queue.
+_CLAIM_STATEMENTS = tuple(map(_build_claim_statements, (MessageState.WAITING, MessageState.LATER)))
+# Built once, because building the statement takes longer than executing it.
+_UPDATE_STATE = (
+    _UPDATE_MESSAGE.where(
+        _COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other")))
+    )
+    .values(
+        state=bindparam("to"),
+        state_at=bindparam("at"),
+        attempts=_COLUMNS.attempts + bindparam("more"),
+        reply=bindparam("said"),
+        next_at=bindparam("again"),
+        sent_on=bindparam("left"),
+    )
+    .returning(_COLUMNS.mailing_id)
+)

@@ -1,0 +1,163 @@
+"""Define the merge fields for the recipient and the association, and compute their values."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any, Protocol
+
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_date, format_phone
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin
+from secretariat.features.members.importing.existing_member_values import format_field_value
+from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.rules import Gender, format_civility_salutation, infer_gender
+from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+
+MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
+"""Member attribute by merge field name; the attributes are declared with the member's fields."""
+
+RECIPIENT_FIELDS: Mapping[str, MergeField] = {
+    "salutation": MergeField(label=N_("Salutation"), is_personal=True),
+    "civility_call": MergeField(label=N_("Madam, Sir"), is_personal=True),
+    "e": MergeField(label=N_("Feminine ending"), sign="e", is_personal=True),
+    "first_name": MergeField(
+        label=N_("First name"),
+        is_personal=True,
+        if_so=N_("the first name is known"),
+        if_not=N_("the first name is not known"),
+    ),
+    "member": MergeField(label=N_("Name of the member"), is_personal=True),
+    "giver": MergeField(label=N_("First and last name"), is_personal=True),
+    "member_address": MergeField(
+        label=N_("Address of the member"),
+        is_personal=True,
+        if_so=N_("the address is known"),
+        if_not=N_("the address is not known"),
+    ),
+    "number": MergeField(
+        label=N_("Member number"),
+        is_personal=True,
+        if_so=N_("the member number is known"),
+        if_not=N_("the member number is not known"),
+    ),
+    "by_email": MergeField(if_so=N_("it goes by e-mail"), if_not=N_("it is printed")),
+    "represents": MergeField(
+        is_personal=True, if_so=N_("the member is an organisation"), if_not=N_("the member is a person")
+    ),
+}
+
+ASSOCIATION_FIELDS: Mapping[str, MergeField] = {
+    "association": MergeField(label=N_("Name of the association")),
+    "association_address": MergeField(label=N_("Address of the association")),
+    "association_email": MergeField(
+        label=N_("E-mail of the association"),
+        if_so=N_("the association has an e-mail address"),
+        if_not=N_("the association has no e-mail address"),
+    ),
+    "association_phone": MergeField(
+        label=N_("Phone of the association"),
+        if_so=N_("the association has a phone number"),
+        if_not=N_("the association has no phone number"),
+    ),
+}
+
+_DATE_FIELDS: Mapping[str, MergeField] = {
+    "today": MergeField(label=N_("Day of the letter")),
+    "in_two_weeks": MergeField(label=N_("Date in 15 days")),
+}
+
+
+def add_common_fields(
+    fields: Mapping[str, MergeField], origin: MergeFieldOrigin | None = None
+) -> Mapping[str, MergeField]:
+    """Combine a template type's merge fields with those common to all templates.
+
+    ``origin`` is set on the given fields that have none.
+    """
+    facts = {
+        field: MergeField(label=BY_KEY[name].title, is_personal=True) for field, name in MEMBER_FACT_FIELDS.items()
+    }
+    groups = (
+        (RECIPIENT_FIELDS, MergeFieldOrigin.MEMBER),
+        (fields, origin),
+        (ASSOCIATION_FIELDS, MergeFieldOrigin.ASSOCIATION),
+        (facts, MergeFieldOrigin.MEMBER),
+    )
+    combined = {
+        name: replace(field, origin=field.origin or default_origin)
+        for group, default_origin in groups
+        for name, field in group.items()
+    }
+    return {**combined, **_DATE_FIELDS}
+
+
+class LetterRecipientData(Protocol):
+    """Describe the recipient of a letter: a person, or the representative of an organisation."""
+
+    @property
+    def number(self) -> str: ...
+    @property
+    def name(self) -> str: ...
+    @property
+    def civility(self) -> str: ...
+    @property
+    def first_name(self) -> str: ...
+    @property
+    def last_name(self) -> str: ...
+    @property
+    def representative(self) -> str: ...
+    @property
+    def is_organisation(self) -> bool: ...
+    @property
+    def address(self) -> PostalAddress: ...
+    @property
+    def facts(self) -> tuple[Any, ...]: ...
+
+
+def build_recipient_values(
+    recipient: LetterRecipientData, facts: Collection[str] = MEMBER_FACT_FIELDS, *, is_member: bool = True
+) -> dict[str, Any]:
+    """Return a recipient's merge field values; ``facts`` selects the member attributes to include."""
+    call = format_civility_salutation(recipient.civility)
+    ending = {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[infer_gender(recipient.civility)]
+    salutation = _("{civility}, dear member,", civility=call)
+    if not is_member:
+        salutation = f"{call},"
+    elif ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
+        salutation = pgettext("woman", "{civility}, dear member,", civility=call)
+    address, fact_values = recipient.address, dict(zip(TEMPLATE_FACTS, recipient.facts, strict=False))
+    town = f"{address.postcode} {address.city}".strip()
+    return {
+        **{
+            field: format_field_value(MEMBER_FACT_FIELDS[field], fact_values.get(MEMBER_FACT_FIELDS[field]))
+            for field in facts
+        },
+        "salutation": salutation,
+        "civility_call": call,
+        "e": ending,
+        "first_name": recipient.first_name,
+        "member": recipient.name,
+        "giver": " ".join(part for part in (recipient.first_name, recipient.last_name.upper()) if part)
+        or recipient.representative,
+        "member_address": ", ".join(part for part in (address.street, address.locality, town) if part),
+        "number": recipient.number,
+        "represents": recipient.is_organisation,
+    }
+
+
+def build_association_values(association: AssociationDetail, on: date, *, by_email: bool = False) -> dict[str, Any]:
+    """Return the merge field values of the association and of the letter's date."""
+    return {
+        "association": association.name,
+        "association_address": format_registered_address(association),
+        "association_email": association.email,
+        "association_phone": format_phone(association.phone) if association.phone else "",
+        "today": format_date(on),
+        "in_two_weeks": format_date(on + timedelta(days=15)),
+        "by_email": by_email,
+    }

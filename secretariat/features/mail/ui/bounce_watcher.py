@@ -1,0 +1,95 @@
+"""Poll the readable mailboxes for bounces, shortly after sending and then at regular intervals."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.routes import MailingRoute
+from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
+from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.debounce import make_debounce_timer
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.mail.bounces_and_unsubscribes import MailboxScanResult
+    from secretariat.ui.context import UiContext
+
+_AFTER_SENDING_MS, _POLL_INTERVAL_MS = 60_000, 900_000
+
+
+class BounceWatcher(QObject):
+    """Poll mailboxes in the background and notify the user of bounces and opt-outs.
+
+    ``errors`` maps each unreadable address to the reason; ``changed`` is emitted when that mapping changes.
+    """
+
+    changed = Signal()
+
+    def __init__(self, context: UiContext, runner: JobRunner) -> None:
+        super().__init__(runner)
+        self._context, self._runner = context, runner
+        self._job: Job | None = None
+        self._timer = make_debounce_timer(self, _POLL_INTERVAL_MS, self.poll)
+        self.errors: Mapping[str, str] = {}
+
+    def poll_soon(self) -> None:
+        """Schedule a poll in one minute, because most bounces arrive within a minute of sending."""
+        self._timer.start(_AFTER_SENDING_MS)
+
+    @property
+    def is_polling_soon(self) -> bool:
+        return self._timer.isActive() and self._timer.interval() == _AFTER_SENDING_MS
+
+    def poll(self) -> None:
+        """Read the mailboxes now and schedule the next poll in 15 minutes.
+
+        Does nothing if no writable file is open or no account allows reading incoming mail.
+        """
+        app = self._context.app
+        if app is None or app.store.is_read_only or not any(account.incoming for account in app.accounts()):
+            return
+        self._timer.start(_POLL_INTERVAL_MS)
+        if self._job is None:
+            self._job = self._runner.submit(
+                app.mail_reader.read, lane="files", on_done=partial(self._on_polled, app), on_failed=self._on_failed
+            )
+            self._job.ended.connect(self._on_job_ended)
+
+    def stop(self) -> None:
+        """Stop polling and clear the errors, when the association file is closed."""
+        self._timer.stop()
+        self.errors = {}
+
+    def _on_polled(self, app: Application, result: MailboxScanResult) -> None:
+        if app is not self._context.app:
+            return  # The association file was closed during the poll.
+        for opt_out in result.ended:
+            self._context.notify(_(UNSUBSCRIBED_MESSAGES[opt_out.purpose], name=format_list(opt_out.names)))
+        if result.messages:
+            first, *others = result.messages
+            message = ngettext(
+                "The e-mail to {name} came back",
+                "{count} e-mails came back, the first from {name}",
+                1 + len(others),
+                name=first.name,
+            )
+            open_mailing = partial(self._context.go_to, MailingRoute(first.mailing_id))
+            self._context.notify(message, kind="warning", action=_("See"), on_action=open_mailing)
+        if result.errors != self.errors:
+            self.errors = result.errors
+            self.changed.emit()
+
+    def _on_failed(self, error: BaseException) -> None:
+        if not isinstance(error, (InfrastructureError, UserError)):  # The next poll may succeed.
+            sys.excepthook(type(error), error, error.__traceback__)
+
+    def _on_job_ended(self) -> None:
+        self._job = None

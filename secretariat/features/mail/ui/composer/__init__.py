@@ -1,0 +1,1 @@
+"""Provide the composer (« Écrire »), through which all letters and e-mails are sent."""

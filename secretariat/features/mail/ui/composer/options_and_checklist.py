@@ -1,0 +1,218 @@
+"""Show the template, sender, attachments and pre-send checklist on the right of the composer."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.association.rows import SignatoryRow
+from secretariat.features.mail.rows import Enclosure
+from secretariat.features.mail.ui.composer.dry_run_validation import MailValidationResult
+from secretariat.features.mail.ui.composer.recipient_selection import DeliveryChannels
+from secretariat.features.mail.ui.composer.recipients_table import format_channels
+from secretariat.ui.widgets.basic_controls import (
+    ThemedIcon,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
+
+WIDTH = 304
+_MAX_NAMES = 4
+_SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
+
+
+class SendChecklistItem(QWidget):
+    """Show one passed or pending check before sending."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._sign = ThemedIcon("clock", "warn_fill", 16)
+        self.text, self._detail = label("", "medium", wrap=True), label("", "small", wrap=True)
+        self.setLayout(
+            row((self._sign, Qt.AlignmentFlag.AlignTop), (column(self.text, self._detail, spacing=0), 1), spacing=10)
+        )
+
+    def set_status(self, tone: str, text: str, detail: str) -> None:
+        """Set the check's icon and texts; ``tone`` is ok, wait or warn."""
+        self._sign.set_picture(_SIGNS[tone], "ok_fill" if tone == "ok" else "warn_fill")
+        self.text.setText(text)
+        self._detail.setText(detail)
+
+
+class ComposerOptionsPanel(QFrame):
+    """Show the composer's options; ``kind_chosen`` carries a template name, ``sender_chosen`` a sender key."""
+
+    kind_chosen = Signal(str)
+    sender_chosen = Signal(str)
+    signer_chosen = Signal(str)
+    channels_chosen = Signal(object)
+    enclosures_changed = Signal()
+    edit_requested = Signal()
+    attach_requested = Signal()
+    proof_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("panel", "surface")
+        self.setFixedWidth(WIDTH)
+        self.text = SectionTitle(_("Message"), link=_("Change the text"), on_link=self.edit_requested.emit, icon="edit")
+        self.kinds, self.senders = ComboField(), ComboField()
+        self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))
+        self.senders.activated.connect(lambda _index: self.sender_chosen.emit(self.senders.value()))
+        self.signers, self.channels = ComboField(), ComboField()
+        self.signers.activated.connect(lambda _index: self.signer_chosen.emit(self.signers.value()))
+        self._signers = FieldRow(_("Signed by"), self.signers)
+        self.channels.activated.connect(lambda _index: self.channels_chosen.emit(self.channels.value()))
+        self._channels_row = FieldRow(_("Channel"), self.channels)
+        self._channels_row.hide()
+        self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.attach_requested.emit, icon="plus")
+        self._boxes: dict[str, QCheckBox] = {}
+        self._enclosures = column(spacing=6)
+        self.duplicates_check, self.fields_check, self.test_check, self.bounces_check, self.pages_check = (
+            SendChecklistItem() for _index in range(5)
+        )
+        self.show_shared_addresses(())
+        proof = SectionTitle(_("Before it leaves"), link=_("Proof"), on_link=self.proof_requested.emit, icon="printer")
+        if proof.link is not None:
+            proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
+        body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
+        body.add(
+            self.text,
+            FieldRow(_("Model"), self.kinds),
+            FieldRow(_("Sender"), self.senders),
+            self._signers,
+            self._channels_row,
+            divider_line(),
+            self.files,
+            self._enclosures,
+        )
+        body.add(
+            divider_line(),
+            proof,
+            self.bounces_check,
+            self.pages_check,
+            self.duplicates_check,
+            self.fields_check,
+            self.test_check,
+            None,
+        )
+        self.show_letter_warnings((), 0, 0, ())
+        self.setLayout(row(divider_line(vertical=True), (ScrollColumn(body), 1), spacing=0))
+
+    def show_templates(self, kinds: Sequence[tuple[str, str]], kind: str) -> None:
+        """List the available templates as (name, label) pairs and select ``kind``."""
+        self.kinds.set_options(kinds)
+        self.kinds.set_value(kind)
+
+    def show_senders(self, senders: Sequence[tuple[str, str]], sender: str) -> None:
+        """List the available senders as (key, label) pairs and select ``sender``."""
+        self.senders.set_options(senders)
+        self.senders.set_value(sender)
+
+    def show_signers(self, signers: Sequence[SignatoryRow], name: str) -> None:
+        """List the signatories if there is a choice; an empty ``name`` selects the default ones."""
+        defaults = [signer for signer in signers if signer.is_default]
+        others = [signer for signer in signers if [signer] != defaults]
+        text = format_list([signer.name for signer in defaults]) or _("Nobody")
+        self.signers.set_options([("", text), *((signer.name, f"{signer.name} · {signer.title}") for signer in others)])
+        self.signers.set_value(name if any(signer.name == name for signer in others) else "")
+        self._signers.setVisible(bool(others))
+
+    def show_channels(self, options: Sequence[DeliveryChannels], chosen: DeliveryChannels) -> None:
+        """List the delivery channels of a sole recipient; hide the field if there are no options."""
+        self.channels.set_options([(option, format_channels(option)) for option in options])
+        self.channels.set_value(chosen)
+        self._channels_row.setVisible(bool(options))
+
+    def show_enclosures(self, enclosures: Sequence[Enclosure], keys: Collection[str]) -> None:
+        """Show a checkbox per enclosure, ticking those in ``keys``."""
+        labels = {enclosure.key: enclosure.label.replace("&", "&&") for enclosure in enclosures}
+        if {key: box.text() for key, box in self._boxes.items()} == labels:
+            for key, box in self._boxes.items():
+                box.setChecked(key in keys)
+            return
+        clear_layout(self._enclosures)
+        self._boxes.clear()
+        for enclosure in enclosures:
+            box = self._boxes[enclosure.key] = QCheckBox(labels[enclosure.key])
+            box.setChecked(enclosure.key in keys)
+            box.toggled.connect(lambda _on: self.enclosures_changed.emit())
+            detail = enclosure.detail or (
+                _("In the name of each") if enclosure.is_personal else _("The same file for all")
+            )
+            is_email_only = enclosure.make and not enclosure.page
+            note = label(_("{whose}, by e-mail", whose=detail) if is_email_only else detail, "small", wrap=True)
+            if not enclosure.is_printed:
+                note = label(_("By e-mail only: only a PDF is printed with letters"), "small", tone="warn", wrap=True)
+            self._enclosures.addWidget(wrap_layout(column(box, row(24, note), spacing=0)))
+
+    def enclosure_states(self) -> dict[str, bool]:
+        """Return whether each enclosure is ticked, by key."""
+        return {key: box.isChecked() for key, box in self._boxes.items()}
+
+    def enclosure_keys(self) -> tuple[str, ...]:
+        """Return the keys of the ticked enclosures."""
+        return tuple(key for key, box in self._boxes.items() if box.isChecked())
+
+    def show_shared_addresses(self, addresses: Sequence[str]) -> None:
+        """Show in the checklist whether some e-mail addresses serve several recipients."""
+        self.duplicates_check.setToolTip("\n".join(addresses[:20]))
+        if not addresses:
+            self.duplicates_check.set_status(
+                "ok", _("One message for each person"), _("No duplicate, nobody sees other addresses.")
+            )
+            return
+        count = len(addresses)
+        text = ngettext("{count} address gets several messages", "{count} addresses get several messages", count)
+        self.duplicates_check.set_status("warn", text, _("One for each person who has it. Untick those who need none."))
+
+    def show_validation(self, checked: MailValidationResult | None, count: int, test_sent_at: str) -> None:
+        """Show the validation result for ``count`` recipients (None while running) and the test e-mail status."""
+        if checked is None:
+            self.fields_check.set_status("wait", _("Reading every text"), _("Nothing leaves before."))
+        elif checked.fault:
+            self.fields_check.set_status("warn", _("The text is not complete"), checked.fault)
+        else:
+            text = ngettext("{count} text checked.", "{count} texts checked.", count)
+            self.fields_check.set_status("ok", _("No empty field"), text)
+        if test_sent_at:
+            self.test_check.set_status(
+                "ok", _("Trial sent at {time}", time=test_sent_at), _("Look at it in your own mailbox.")
+            )
+        else:
+            self.test_check.set_status("wait", _("No trial sent yet"), _("Read it again in your own mailbox."))
+
+    def show_letter_warnings(self, bounced: Sequence[str], letters: int, pages: int, longer: Sequence[str]) -> None:
+        """Warn about recipients moved to paper after a bounce, and about letters with extra pages.
+
+        ``bounced`` and ``longer`` are lists of names.
+        """
+        text = ngettext("{count} refused address: on paper", "{count} refused addresses: on paper", len(bounced))
+        self.bounces_check.set_status("warn", text, _format_names(bounced))
+        set_shown(self.bounces_check, bool(bounced))
+        detail = _format_names(longer) or _("See the proof before folding them.")
+        self.pages_check.set_status("warn", _("Some letters have more pages"), detail)
+        set_shown(self.pages_check, bool(letters and pages % letters))
+
+    def set_read_only(self, is_read_only: bool) -> None:
+        """Disable or enable the controls that change the options."""
+        for link in (self.text.link, self.files.link):
+            if link is not None:
+                set_shown(link, not is_read_only)
+        for box in (self.kinds, self.senders, self.signers, self.channels, *self._boxes.values()):
+            box.setEnabled(not is_read_only)
+
+
+def _format_names(names: Sequence[str]) -> str:
+    return ", ".join(names[:_MAX_NAMES]) + ("…" if len(names) > _MAX_NAMES else "")

@@ -1,0 +1,244 @@
+"""Track the composer's recipients, with the user's changes to their selection and channels."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from secretariat.core.i18n import N_, Reason, TextChoices
+from secretariat.core.text_normalization import search_key
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.members.rules import Channel
+
+DeliveryChannels = tuple[Channel, ...]
+EMAIL_AND_PAPER: DeliveryChannels = (Channel.EMAIL, Channel.PAPER)
+CHANNEL_OPTIONS: tuple[DeliveryChannels, ...] = (
+    (Channel.EMAIL,),
+    (Channel.PAPER,),
+    EMAIL_AND_PAPER,
+    (Channel.REGISTERED,),
+    (Channel.HAND,),
+)
+_AVAILABLE_CHANNELS = {
+    (has_email, has_address): [
+        channels
+        for channels in CHANNEL_OPTIONS
+        if (has_email or Channel.EMAIL not in channels)
+        and (has_address or not any(channel.is_posted for channel in channels))
+    ]
+    for has_email in (False, True)
+    for has_address in (False, True)
+}
+_REMOVED_BY_USER: Reason = (N_("Taken out by you"), {})
+_NOT_PRESELECTED: Reason = (N_("Not among those that you chose"), {})
+_NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
+
+
+class ExclusionRemedy(TextChoices):
+    """Action offered for an excluded recipient."""
+
+    PUT_BACK = "put back", N_("Put back")
+    INCLUDE = "include", N_("Include")
+    COMPLETE = "complete", N_("Complete")
+    CORRECT = "correct", N_("Correct")
+
+
+IMMEDIATE_REMEDIES = frozenset({ExclusionRemedy.PUT_BACK, ExclusionRemedy.INCLUDE})
+"""Remedies applied with one click; the others open the member's record."""
+
+
+@dataclass(frozen=True, slots=True)
+class ComposerRecipient:
+    """Hold one row of the composer's recipient list."""
+
+    id: int
+    addressee: Addressee
+    search_key: str
+
+
+@dataclass(frozen=True, slots=True)
+class RecipientExclusion:
+    """Hold an excluded recipient with the reason and the remedy."""
+
+    recipient: ComposerRecipient
+    reason: Reason
+    remedy: ExclusionRemedy
+
+
+def build_composer_recipients(addressees: Iterable[Addressee]) -> dict[int, ComposerRecipient]:
+    """Build the rows of the recipient list, by party id."""
+    return {
+        addressee.party_id: ComposerRecipient(
+            addressee.party_id,
+            addressee,
+            search_key(addressee.number, addressee.name, addressee.person, addressee.email),
+        )
+        for addressee in addressees
+    }
+
+
+class RecipientSelection:
+    """Hold the loaded recipients and, separately, the user's changes, which alone are saved in drafts."""
+
+    def __init__(self) -> None:
+        self.reset()
+
+    def reset(self) -> None:
+        """Clear the recipients and all changes, for a new correspondence."""
+        self.all: Mapping[int, ComposerRecipient] = {}
+        self._preselected: frozenset[int] = frozenset()
+        self._removed: set[int] = set()
+        self._included: set[int] = set()
+        self._channels: dict[int, DeliveryChannels] = {}
+        self._errors: Mapping[int, Reason] = {}
+        self._status_cache: dict[
+            int, tuple[DeliveryChannels, RecipientExclusion | None]
+        ] = {}  # lists may have thousands of rows
+
+    def set_recipients(self, recipients: Mapping[int, ComposerRecipient], preselected: Iterable[int] = ()) -> None:
+        """Replace the recipients, keeping the user's changes. If ids are preselected, the rest is excluded."""
+        self.all, self._preselected = recipients, frozenset(preselected)
+        self._status_cache.clear()
+
+    def set_errors(self, errors: Mapping[int, Reason]) -> None:
+        """Set the rendering errors, such as empty merge fields, that exclude recipients, by party id."""
+        self._errors = errors
+        self._status_cache.clear()
+
+    def to_draft(self) -> dict[str, Any]:
+        """Return the user's changes as JSON-compatible values."""
+        return {
+            "removed": sorted(self._removed),
+            "included": sorted(self._included),
+            "ways": {
+                str(party_id): [str(channel) for channel in channels] for party_id, channels in self._channels.items()
+            },
+        }
+
+    def restore(self, draft: Mapping[str, Any]) -> None:
+        """Restore the changes saved by ``to_draft``."""
+        self._removed, self._included = set(draft.get("removed", ())), set(draft.get("included", ()))
+        channels = draft.get("ways", {})
+        self._channels = {int(party_id): tuple(map(Channel, values)) for party_id, values in channels.items()}
+        self._status_cache.clear()
+
+    # Selection
+
+    def find_exclusion(self, recipient: ComposerRecipient) -> RecipientExclusion | None:
+        """Return why a recipient is excluded, or None if they will get the message."""
+        return self._get_status(recipient)[1]
+
+    def _get_status(self, recipient: ComposerRecipient) -> tuple[DeliveryChannels, RecipientExclusion | None]:
+        status = self._status_cache.get(recipient.id)
+        if status is None:
+            channels = self._resolve_channels(recipient)
+            status = self._status_cache[recipient.id] = (channels, self._compute_exclusion(recipient, channels))
+        return status
+
+    def _compute_exclusion(self, recipient: ComposerRecipient, channels: DeliveryChannels) -> RecipientExclusion | None:
+        addressee, party_id = recipient.addressee, recipient.id
+        if addressee.exclusion_reason is not None and party_id not in self._included:
+            return RecipientExclusion(
+                recipient,
+                addressee.exclusion_reason,
+                ExclusionRemedy.INCLUDE if addressee.may_be_included else ExclusionRemedy.CORRECT,
+            )
+        if self._is_outside_preselection(party_id) and party_id not in self._included:
+            return RecipientExclusion(recipient, _NOT_PRESELECTED, ExclusionRemedy.INCLUDE)
+        if party_id in self._removed:
+            return RecipientExclusion(recipient, _REMOVED_BY_USER, ExclusionRemedy.PUT_BACK)
+        if not channels:
+            return RecipientExclusion(recipient, _NO_ADDRESS, ExclusionRemedy.CORRECT)
+        if party_id in self._errors:
+            return RecipientExclusion(recipient, self._errors[party_id], ExclusionRemedy.COMPLETE)
+        return None
+
+    def _is_outside_preselection(self, party_id: int) -> bool:
+        return bool(self._preselected) and party_id not in self._preselected
+
+    def is_selected(self, recipient: ComposerRecipient) -> bool:
+        return self._get_status(recipient)[1] is None
+
+    def is_listed(self, recipient: ComposerRecipient) -> bool:
+        """Return whether a recipient is listed; unticked ones stay so that they can be ticked again."""
+        exclusion = self.find_exclusion(recipient)
+        return exclusion is None or exclusion.remedy is ExclusionRemedy.PUT_BACK
+
+    def eligible_addressees(self) -> list[Addressee]:
+        """Return the addressees who are included or may be included."""
+        addressees = [recipient.addressee for recipient in self.all.values()]
+        return [
+            addressee for addressee in addressees if addressee.exclusion_reason is None or addressee.may_be_included
+        ]
+
+    def selected(self) -> list[ComposerRecipient]:
+        """Return the recipients who will get the message."""
+        return [recipient for recipient in self.all.values() if self.is_selected(recipient)]
+
+    def exclusions(self) -> list[RecipientExclusion]:
+        """Return the excluded recipients with their reasons."""
+        return [
+            exclusion for recipient in self.all.values() if (exclusion := self.find_exclusion(recipient)) is not None
+        ]
+
+    def set_selected(self, recipients: Iterable[ComposerRecipient], is_selected: bool) -> None:
+        """Tick or untick recipients; ticking overrides an exclusion where that is allowed."""
+        for recipient in recipients:
+            self._status_cache.pop(recipient.id, None)
+            if not is_selected:
+                self._removed.add(recipient.id)
+                continue
+            self._removed.discard(recipient.id)
+            if (
+                self._is_outside_preselection(recipient.id)
+                if recipient.addressee.exclusion_reason is None
+                else recipient.addressee.may_be_included
+            ):
+                self._included.add(recipient.id)
+
+    # Channels
+
+    def get_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
+        """Return the delivery channels used for a recipient; empty if there is no address."""
+        return self._get_status(recipient)[0]
+
+    def _resolve_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
+        preferred = self._channels.get(recipient.id, (recipient.addressee.channel,))
+        options = self.list_channel_options(recipient)
+        return preferred if preferred in options else options[0] if len(options) > 1 else ()
+
+    def list_channel_options(self, recipient: ComposerRecipient) -> list[DeliveryChannels]:
+        """List the channel combinations available for a recipient; hand delivery always is."""
+        return _AVAILABLE_CHANNELS[bool(recipient.addressee.email), bool(recipient.addressee.address_lines)]
+
+    def set_channels(self, recipient: ComposerRecipient, channels: DeliveryChannels) -> None:
+        """Override a recipient's delivery channels for this mailing."""
+        self._channels[recipient.id] = channels
+        self._status_cache.pop(recipient.id, None)
+
+    def get_next_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
+        """Return the recipient's channel option after the current one, wrapping around."""
+        options, current = self.list_channel_options(recipient), self.get_channels(recipient)
+        return options[(options.index(current) + 1) % len(options)] if current in options else options[0]
+
+    def gets_email(self, recipient: ComposerRecipient) -> bool:
+        return Channel.EMAIL in self.get_channels(recipient)
+
+    def shared_addresses(self) -> list[str]:
+        """Return the e-mail addresses used by more than one selected recipient."""
+        counts = Counter(
+            recipient.addressee.email.lower() for recipient in self.selected() if self.gets_email(recipient)
+        )
+        return [address for address, count in counts.items() if count > 1]
+
+    def gets_letter(self, recipient: ComposerRecipient) -> bool:
+        return any(channel is not Channel.EMAIL for channel in self.get_channels(recipient))
+
+    def build_addressee(self, recipient: ComposerRecipient) -> Addressee:
+        """Return the addressee with the chosen channel; hand delivery counts as an ordinary letter."""
+        channel = next(
+            (candidate for candidate in self.get_channels(recipient) if candidate is not Channel.HAND), Channel.PAPER
+        )
+        return replace(recipient.addressee, channel=channel)

@@ -1,0 +1,240 @@
+"""Show the recipients, their channels and the exclusions on the left of the composer."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from PySide6.QtCore import QTimer, Signal
+from PySide6.QtWidgets import QFrame
+
+from secretariat.core.i18n import _
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.mail.ui.composer.excluded_recipients import ExcludedRecipientsPanel, format_exclusion_reason
+from secretariat.features.mail.ui.composer.recipient_selection import (
+    IMMEDIATE_REMEDIES,
+    ComposerRecipient,
+    DeliveryChannels,
+    RecipientExclusion,
+    RecipientSelection,
+)
+from secretariat.features.mail.ui.composer.recipients_table import RecipientsTable, build_recipient_columns
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    make_stack,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+_WIDTHS, _WIDTHS_WITH_DETAIL = (300, 392), (392, 408)  # (narrow window, wide window)
+_SEARCH, _ADD_MEMBER, _EXCLUDED = 1, 2, 3
+
+
+class RecipientsPanel(QFrame):
+    """List, filter and select the recipients of a mailing.
+
+    ``changed`` follows a change of selection or channel. ``remedy_requested`` carries an exclusion that cannot be
+    resolved here, ``added`` the id and contact name of a member to add.
+    """
+
+    changed = Signal()
+    remedy_requested = Signal(object)
+    added = Signal(int, str)
+
+    def __init__(self, recipients: RecipientSelection) -> None:
+        super().__init__()
+        self.setProperty("panel", "surface")
+        self._recipients = recipients
+        self._detail_title, self._is_narrow = "", False
+        self.add = button(_("Add"), "link", icon="plus", on=self.open_member_picker)
+        self._head = wrap_layout(row(label(_("Readers"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
+        self.chips = ChipBar()
+        for key, text in (("all", _("Everybody")), ("email", _("E-mail")), ("paper", _("Paper"))):
+            self.chips.add_state(key, text)
+        self.search = SearchField(_("Name, number, address"))
+        self.member_picker = PayerEdit()
+        self.table = RecipientsTable(recipients)
+        self.excluded_panel = ExcludedRecipientsPanel()
+        self._reason = ElidedLabel("", "strong")
+        self._search_button = icon_button("search", _("Find a reader"), on=self.open_search, key="Ctrl+F")
+        self._filters = make_stack(
+            wrap_layout(row(self.chips, None, self._search_button)),
+            wrap_layout(row((self.search, 1), icon_button("x", _("Show all readers"), on=self.show_all))),
+            wrap_layout(row((self.member_picker, 1), icon_button("x", _("Show all readers"), on=self.show_all))),
+            wrap_layout(row(icon_button("back", _("Show all readers"), on=self.show_all), (self._reason, 1))),
+        )
+        self._filters.setFixedHeight(34)
+        self.setLayout(
+            column(
+                self._head,
+                wrap_layout(row(self._filters, margins=(16, 2, 8, 6))),
+                divider_line(),
+                (self.table, 1),
+                self.excluded_panel,
+                spacing=0,
+            )
+        )
+        self.setFocusProxy(self.table)
+        self.chips.chosen.connect(lambda _key: self._filter())
+        self.search.connect_table(self.table)
+        self.search.searched.connect(lambda _text: self._ensure_selection())
+        self.member_picker.value_changed.connect(self._add)
+        self.table.ticked.connect(self._on_ticked)
+        self.table.channels_chosen.connect(self._set_channels)
+        self.excluded_panel.remedy_requested.connect(self.resolve_exclusion)
+        self.excluded_panel.list_requested.connect(self._show_exclusions)
+        self._filter()
+
+    # Display
+
+    def show_recipients(self, detail_title: str) -> None:
+        """Fill the table with the loaded recipients, keeping the current row."""
+        if detail_title != self._detail_title:
+            self._detail_title = detail_title
+            new_columns = build_recipient_columns(self._recipients, detail_title)
+            self.table.rows_model().set_columns(new_columns)
+            self.table.column_layout.set_columns(new_columns)
+            self.table.column_layout.reset()
+        self.table.rows_model().replace(list(self._recipients.all.values()))
+        self._filter()
+        self.update_counts()
+
+    def set_narrow(self, is_narrow: bool, *, is_picked: bool) -> None:
+        """Switch to the narrow layout, with a one-line exclusion summary and no title.
+
+        With ``is_picked`` the title stays, because its « Ajouter » button is needed.
+        """
+        self._is_narrow = is_narrow
+        self._head.setVisible(not is_narrow or is_picked)
+        self._search_button.setVisible(not is_narrow)
+        self.excluded_panel.set_compact(is_narrow)
+        narrow, wide = _WIDTHS_WITH_DETAIL if self._detail_title else _WIDTHS
+        self.setFixedWidth(narrow if is_narrow else wide)
+
+    def update_counts(self) -> None:
+        """Update the recipient counts by channel and the list of exclusions."""
+        chosen = self._recipients.selected()
+        self.chips.set_counts(
+            {
+                "all": len(chosen),
+                "email": sum(map(self._recipients.gets_email, chosen)),
+                "paper": sum(map(self._recipients.gets_letter, chosen)),
+            }
+        )
+        self.excluded_panel.show_exclusions(self._recipients.exclusions(), len(self._recipients.all))
+        self.table.viewport().update()
+        self.table.horizontalHeader().viewport().update()
+
+    # Filters
+
+    def reset_filters(self) -> None:
+        """Reset the channel filter and the search, to show all recipients."""
+        self.chips.choose("all")
+        self.show_all()
+
+    def select_recipient(self, party_id: int) -> None:
+        """Select a recipient's row, resetting the filters if they hide it."""
+        if not self.table.select_id(party_id):
+            self.reset_filters()
+            self.table.select_id(party_id)
+
+    def open_search(self) -> None:
+        """Show and focus the field that searches the recipients."""
+        self._filters.setCurrentIndex(_SEARCH)
+        self.search.take_focus()
+
+    def open_member_picker(self) -> None:
+        """Show and focus the field that adds a member as a recipient."""
+        self._filters.setCurrentIndex(_ADD_MEMBER)
+        self.member_picker.setFocus()
+
+    def _add(self, party_id: int | None) -> None:
+        if party_id is not None:
+            QTimer.singleShot(0, self.member_picker, self.member_picker.clear)  # it stays open for the next name
+            self.added.emit(party_id, self.member_picker.person)
+
+    def show_all(self) -> bool:
+        """Close the search, member picker or exclusion list; return whether one was open."""
+        was_open = self._filters.currentIndex() > 0
+        self.search.clear()
+        self._filters.setCurrentIndex(0)
+        self._filter()
+        return was_open
+
+    def refilter(self) -> None:
+        """Reapply the channel filter, unless a search or the exclusions are shown."""
+        if not self._filters.currentIndex():
+            self._filter()
+
+    def _filter(self) -> None:
+        readers = self._recipients
+        channel_filters: dict[str, Callable[[ComposerRecipient], bool]] = {
+            "email": readers.gets_email,
+            "paper": readers.gets_letter,
+        }
+        self._show_only(readers.is_listed, channel_filters.get(self.chips.current()))
+
+    def _show_only(
+        self,
+        test: Callable[[ComposerRecipient], bool],
+        channel_filter: Callable[[ComposerRecipient], bool] | None = None,
+    ) -> None:
+        table, before = self.table, self.table.current_row()
+        table.blockSignals(True)  # avoid reporting an empty selection in between
+        table.rows_model().set_filter("way", channel_filter)
+        table.rows_model().set_filter("who", test)
+        self._ensure_selection()
+        table.blockSignals(False)
+        if table.current_row() is not before:
+            table.current_changed.emit(table.current_row())
+
+    def _ensure_selection(self) -> None:
+        """Select the first row if the current one is no longer visible."""
+        if self.table.current_row() is None and self.table.rows_model().rowCount():
+            self.table.selectRow(0)
+
+    def _show_exclusions(self, exclusions: Sequence[RecipientExclusion]) -> None:
+        """Show only these excluded recipients, with the reason above them."""
+        reasons = {format_exclusion_reason(exclusion) for exclusion in exclusions}
+        ids = {exclusion.recipient.id for exclusion in exclusions}
+        self._reason.setText(reasons.pop() if len(reasons) == 1 else _("Left out"))
+        self._filters.setCurrentIndex(_EXCLUDED)
+        self._show_only(lambda reader: reader.id in ids)
+
+    # User edits
+
+    def _on_ticked(self, rows: Sequence[ComposerRecipient], is_ticked: bool) -> None:
+        self._recipients.set_selected(rows, is_ticked)
+        self._emit_changed()
+
+    def _set_channels(self, reader: ComposerRecipient, channels: DeliveryChannels) -> None:
+        self._recipients.set_channels(reader, channels)
+        self._emit_changed()
+
+    def include(self, reader: ComposerRecipient) -> None:
+        """Tick and select a recipient, or show why they remain excluded."""
+        self._recipients.set_selected((reader,), True)
+        exclusion = self._recipients.find_exclusion(reader)
+        if exclusion is not None:
+            self._show_exclusions((exclusion,))
+        self._emit_changed()
+        self.select_recipient(reader.id)
+
+    def resolve_exclusion(self, exclusion: RecipientExclusion) -> None:
+        """Include an excluded recipient if possible, or else emit ``remedy_requested``."""
+        if exclusion.remedy in IMMEDIATE_REMEDIES:
+            self._recipients.set_selected((exclusion.recipient,), True)
+            self._filter()
+            self._emit_changed()
+        else:
+            self.remedy_requested.emit(exclusion)
+
+    def _emit_changed(self) -> None:
+        self.update_counts()
+        self.changed.emit()

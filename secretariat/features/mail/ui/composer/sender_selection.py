@@ -1,0 +1,106 @@
+"""Choose the composer's sender: an account of this workstation, or drafts for the mail client."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.i18n import _
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.mail.accounts import MailAccount, load_mail_accounts
+from secretariat.features.mail.rules.smtp_providers import find_provider_by_smtp_server
+from secretariat.features.mail.ui.composer.footer_text import format_sending_duration
+
+DRAFTS, _CHOICE, _FOLDER = "drafts", "sender", "drafts_folder"
+
+
+@dataclass(frozen=True, slots=True)
+class SenderIdentity:
+    """Hold the sender's ``key`` for the outbox (empty for drafts) and the name and address displayed."""
+
+    key: str
+    name: str
+    address: str
+
+
+class SenderSettings:
+    """List the available senders and remember the chosen one."""
+
+    def __init__(self, settings: Any) -> None:
+        self._settings = settings
+        self._association: AssociationDetail | None = None
+        self._without_password: tuple[MailAccount, ...] = ()
+
+    def set_association(self, association: AssociationDetail, without_password: tuple[MailAccount, ...]) -> None:
+        """Set the association used as the fallback sender, and the accounts that lack a password."""
+        self._association, self._without_password = association, without_password
+
+    def find_account_needing_password(self) -> MailAccount | None:
+        """Return the chosen account if its password must be entered before sending, else None."""
+        return next((saved for saved in self._without_password if saved.address == self.current_key()), None)
+
+    @property
+    def prefers_drafts(self) -> bool:
+        return self._settings.ui.get(_CHOICE) == DRAFTS
+
+    @property
+    def folder(self) -> Path | None:
+        """Return the drafts folder, or None if it is unset or no longer exists."""
+        path = self._settings.ui.get(_FOLDER)
+        return Path(path) if path and Path(path).is_dir() else None
+
+    def set_folder(self, folder: Path) -> None:
+        """Create and remember the drafts folder. Raises an error if it cannot be created."""
+        self._settings.ui[_FOLDER] = str(ensure_folder(folder))
+
+    @property
+    def is_ready(self) -> bool:
+        """Return whether this workstation has a mail account or is set to use drafts."""
+        return self.prefers_drafts or bool(load_mail_accounts(self._settings))
+
+    def options(self) -> list[tuple[str, str]]:
+        """Return the available senders as (key, label) pairs."""
+        accounts = [(saved.address, saved.name or saved.address) for saved in load_mail_accounts(self._settings)]
+        drafts = [(DRAFTS, _("Drafts to send myself"))] if self.is_ready else []
+        return [*accounts, *drafts] or [("", self._association.name if self._association else "")]
+
+    def choose(self, key: str) -> None:
+        """Save the sender to use from now on."""
+        self._settings.ui[_CHOICE] = key
+        self._settings.save()
+
+    def mark_password_entered(self) -> None:
+        """Record that the chosen account's password was entered in the account dialog."""
+        self._without_password = tuple(saved for saved in self._without_password if saved.address != self.current_key())
+
+    def current_key(self) -> str:
+        """Return the key of the chosen sender, or of the first available one."""
+        keys = [key for key, _text in self.options()]
+        choice = self._settings.ui.get(_CHOICE)
+        return str(choice) if choice in keys else keys[0]
+
+    def sender(self) -> SenderIdentity:
+        """Return the chosen account's identity, or else the association's name and address."""
+        key = self.current_key()
+        account = next((saved for saved in load_mail_accounts(self._settings) if saved.address == key), None)
+        if account is not None:
+            return SenderIdentity(key, account.name or account.address, account.address)
+        association = self._association
+        return SenderIdentity("", association.name, association.email) if association else SenderIdentity("", "", "")
+
+    def format_sending_time(self, emails: int, now: datetime) -> str:
+        """Describe how long sending this many e-mails takes with the chosen account; empty for drafts."""
+        if self.prefers_drafts:
+            return ""
+        account = next(
+            (saved for saved in load_mail_accounts(self._settings) if saved.address == self.current_key()), None
+        )
+        provider = find_provider_by_smtp_server(account.server) if account is not None else None
+        return (
+            format_sending_duration(emails, now, max_emails=provider.max_emails, hours=provider.hours)
+            if provider is not None
+            else format_sending_duration(emails, now)
+        )

@@ -1,0 +1,212 @@
+"""Edit the subject and body of a mailing in the composer, next to the preview."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_parser import parse_template
+from secretariat.features.mail.ui.composer.header_footer import FOOT_HEIGHT
+from secretariat.features.mail.ui.template_editor.edit_conflict import TemplateConflictStrip
+from secretariat.features.mail.ui.template_editor.editor_widget import LetterTemplateEditor
+from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList
+from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
+from secretariat.features.meetings.text.letter_templates import PROXY
+from secretariat.ui import theme
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    button,
+    column,
+    divider_line,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_DEBOUNCE_MS = 400
+_FIELDS_WIDTH = 236
+
+
+class ConditionalTextLegend(QWidget):
+    """Draw sample text with the dotted underline of conditional passages."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setFixedSize(24, 20)
+
+    def paintEvent(self, _event: QPaintEvent) -> None:
+        """Paint "abc" with the dotted underline that marks conditional text."""
+        look, painter = theme.current(), QPainter(self)
+        painter.setFont(look.font("body"))
+        painter.setPen(look.color("text"))
+        painter.drawText(self.rect(), int(Qt.AlignmentFlag.AlignHCenter), "abc")
+        painter.setPen(QPen(look.color("text2"), 1, Qt.PenStyle.DotLine))
+        painter.drawLine(0, self.height() - 2, self.width(), self.height() - 2)
+        painter.end()
+
+
+class ComposerTextEditor(QFrame):
+    """Edit a subject and body, with the list of merge fields.
+
+    ``typed`` is debounced. ``default_requested`` asks for the built-in text, ``latest_requested`` for a colleague's
+    newer template, and ``preview_requested`` toggles the preview in a narrow window.
+    """
+
+    typed = Signal()
+    accepted = Signal()
+    cancelled = Signal()
+    default_requested = Signal()
+    preview_requested = Signal()
+    latest_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("panel", "surface")
+        self.fields, self.body_editor = MergeFieldList(), LetterTemplateEditor()
+        self.subject = with_accessible_name(ParagraphEditor(), _("Subject"))
+        self.field_search = SearchField(_("Insert…"), key="/")
+        self.field_search.searched.connect(self.fields.apply_filter)
+        self.field_search.list_focus_requested.connect(self._insert_first_match)
+        caption = label(_("The text adapts"), "small")
+        legend = wrap_layout(row(ConditionalTextLegend(), (caption, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
+        search = row(self.field_search, margins=(12, 12, 12, 0))
+        self.fields_panel = wrap_layout(
+            column(search, (row(self.fields, margins=(12, 0, 0, 0)), 1), divider_line(), legend, spacing=6)
+        )
+        self.fields_panel.setFixedWidth(_FIELDS_WIDTH)
+        self.body_editor.connect_field_list(self.fields)
+        self.body_editor.shows_origins = True
+        self.fault = ResultStrip("bad", "")
+        self.channel_warning = ResultStrip("warn", "")
+        self.channel_warning.add_action(button(_("See both"), "link", on=self.body_editor.open_channel_cases))
+        warning = _("The e-mail and the letter differ here: you have changed only one of them.")
+        self.body_editor.single_channel_edited.connect(
+            lambda is_shown: self.channel_warning.set_result("warn", warning if is_shown else "")
+        )
+        self.conflict_strip = TemplateConflictStrip(self.latest_requested.emit)
+        self.original = button(_("Back to the original text"), "quiet", icon="undo", on=self.default_requested.emit)
+        self.cancel = button(_("Cancel"), on=self.cancelled.emit)
+        self.accept_button = button(_("Keep this text"), "primary", icon="check", on=self.accept)
+        self.save_template_box = QCheckBox(_("For the next ones too"))
+        self.insert = button(_("Insert"), icon="plus", on=lambda: self.fields_panel.setVisible(self.insert.isChecked()))
+        self.preview = button(_("Preview"), icon="file", on=self.preview_requested.emit)
+        self.key = KeyCap("Ctrl+Return")
+        for toggle in (self.insert, self.preview):
+            toggle.setCheckable(True)
+        buttons = (self.insert, self.preview, self.save_template_box, self.cancel, self.accept_button, self.key)
+        foot = wrap_layout(row(self.original, None, *buttons, margins=(16, 0, 16, 0)))
+        foot.setFixedHeight(FOOT_HEIGHT)
+        self.foot = Panel("surface", margins=(0,), spacing=0)  # also extends below the preview
+        self.foot.add(divider_line(), foot)
+        self.bold = button(_("Bold"), "quiet", compact=True, on=self.body_editor.toggle_bold, tip=_("Bold (Ctrl+B)"))
+        self.bold.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # keeps the text selection
+        title = label(_("Subject"), "small")
+        # align with the subject, whose line spacing is below its text
+        title.setContentsMargins(0, 0, 0, 8)
+        head = row(title, (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
+        self._head = wrap_layout(column(head, row(divider_line(), margins=(20, 0)), spacing=0))
+        letter = CardPanel(margins=(1, 1, 1, 0), spacing=0)
+        letter.add(self._head, (self.body_editor, 1))
+        background = Panel("window", margins=(24, 16, 24, 0), spacing=0)
+        background.add((letter, 1))
+        panes = row(
+            self.fields_panel, divider_line(vertical=True), (background, 1), divider_line(vertical=True), spacing=0
+        )
+        self.setLayout(column(self.fault, self.conflict_strip, (panes, 1), self.channel_warning, spacing=0))
+        self._values: Mapping[str, Any] = {}
+        self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self.typed)
+        self.body_editor.changed.connect(self._debounce.start)
+        self.subject.typed.connect(self._debounce.start)
+        self.subject.installEventFilter(self)
+
+    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Move the focus from the subject to the body on Tab."""
+        if isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress and event.key() == Qt.Key.Key_Tab:
+            self.body_editor.focus_text()
+            return True
+        return False
+
+    def open_text(
+        self,
+        kind: TemplateType,
+        subject: str,
+        body: str,
+        values: Mapping[str, Any],
+        people: Sequence[Mapping[str, Any]],
+    ) -> None:
+        """Load a subject and body, shown with one recipient's merge ``values``; ``people`` has everyone's."""
+        self.show_error("")
+        self.conflict_strip.clear_conflict()
+        self.channel_warning.hide()
+        # a proxy form is enclosed in another letter and has no subject
+        self._head.setVisible(kind is not PROXY)
+        self.fields.set_template_type(kind)
+        self.fields.set_hints(
+            {
+                name: ngettext("{count} without", "{count} without", count)
+                for name, field in kind.fields.items()
+                if field.is_personal and not field.sign and (count := sum(person.get(name) == "" for person in people))
+            }
+        )
+        self.body_editor.set_template_type(kind)
+        self.body_editor.set_merge_values(values, people)
+        self.body_editor.set_template(body)
+        self._values = values
+        self.subject.show_nodes(parse_template(subject), values)
+
+    def set_narrow(self, is_narrow: bool) -> None:
+        """Switch to the narrow layout, in which the field list and the preview are shown on demand."""
+        self.fields_panel.setVisible(not is_narrow or self.insert.isChecked())
+        self.insert.setVisible(is_narrow)
+        self.preview.setVisible(is_narrow)
+        self.key.setVisible(not is_narrow)
+
+    def set_read_only(self, is_read_only: bool) -> None:
+        """Disable or enable editing and the buttons that change the text."""
+        for part in (self.body_editor.surface, self.subject, self.fields_panel, self.bold):
+            part.setEnabled(not is_read_only)
+        for widget in (self.original, self.accept_button):
+            widget.setVisible(not is_read_only)
+        self.cancel.setText(_("Close") if is_read_only else _("Cancel"))
+
+    def configure_save_option(self, *, as_new_template: bool, is_optional: bool) -> None:
+        """Set up the checkbox that saves the text as a template: unticked if optional, else ticked and hidden."""
+        self.save_template_box.setChecked(not is_optional)
+        self.save_template_box.setVisible(is_optional)
+        self.save_template_box.setText(_("As a model too") if as_new_template else _("For the next ones too"))
+
+    def replace_texts(self, subject: str, body: str) -> None:
+        """Replace the subject and body; Ctrl+Z restores the body."""
+        self.subject.show_nodes(parse_template(subject), self._values)
+        self.body_editor.replace_template(body)
+
+    def _insert_first_match(self) -> None:
+        """Insert the first field that matches the search at the cursor."""
+        index = self.fields.currentIndex()
+        if self.field_search.text() and index.isValid():
+            self.field_search.clear()
+            self.fields.activated.emit(index)
+
+    def texts(self) -> tuple[str, str]:
+        """Return the current (subject, body) as template source."""
+        return self.subject.source(), self.body_editor.template()
+
+    def show_error(self, text: str) -> None:
+        """Show an error above the editor; an empty text hides it."""
+        self.fault.set_result("bad", text)
+
+    def accept(self) -> None:
+        """Accept the typed text and emit ``accepted``."""
+        self._debounce.stop()
+        self.accepted.emit()

@@ -1,0 +1,309 @@
+"""Show one mailing in a side panel: counts, failed deliveries and recipients."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.application import Application
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import DuesRoute, EventRoute, MeetingRoute
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.mail.rows import MailingRow, MessageRow
+from secretariat.features.mail.rules import IN_PROGRESS_STATES, NEEDS_REVIEW_STATES, SENT_STATES, MessageState
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveriesSection
+from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
+from secretariat.features.mail.ui.outbox_actions import MailingActions
+from secretariat.features.mail.ui.returned_letter_dialog import open_returned_letter_dialog
+from secretariat.features.mail.ui.sending_progress_card import MarkSentButton
+from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.message_list_dialog import open_mailing_recipients
+from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
+from secretariat.features.mail.ui.table_columns import build_message_search_key
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    button,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
+
+WIDTH = 392
+_MAX_LISTED = 8
+MailingPanelData = tuple[MailingRow, tuple[MessageRow, ...], tuple[int, ...]]  # the ints are the ids of stale letters
+
+
+class MailingCountLabel(QWidget):
+    """Show a count with its caption."""
+
+    def __init__(self, tone: str = "") -> None:
+        super().__init__()
+        self._number, self._text = label("", "fig", tone=tone), label("", "small")
+        self.setLayout(column(self._number, self._text, spacing=0))
+
+    def set_count(self, number: int, text: str) -> None:
+        """Set the count and its caption; hide the widget for zero."""
+        self._number.setText(locale_formatting.format_number(number))
+        self._text.setText(text)
+        set_shown(self, bool(number))
+
+
+class MailingPanel(SidePanel):
+    """Show the selected mailing and keep it up to date."""
+
+    def __init__(self, context: UiContext, actions: MailingActions, parent: QWidget | None = None) -> None:
+        super().__init__(WIDTH, parent=parent)
+        self._context, self._actions = context, actions
+        self._row: MailingRow | None = None
+        self._messages: tuple[MessageRow, ...] = ()
+        self._listed: tuple[MessageRow, ...] = ()
+        self._stale_ids: tuple[int, ...] = ()
+        self.search = ""
+        self.family, self.state = Pill(), Pill()
+        self.more = icon_button("more", _("More actions"), on=self._open_more)
+        self.set_head(4, self.family, self.state, None, self.more)
+        self._build_figures()
+        self.failed_deliveries = FailedDeliveriesSection(context, actions)
+        self.failed_deliveries.record_return_requested.connect(lambda: open_returned_letter_dialog(self, context))
+        self._failed_section = self._add_part(self.failed_deliveries)
+        self._build_letters()
+        self._build_recipients()
+        self.body.add(None)
+        self._live = LiveQuery(self, context)
+
+    def _add_part(self, section: QWidget) -> QWidget:
+        """Add a section and its separator as one widget, so that they are hidden together."""
+        part = wrap_layout(column(divider_line(), section, spacing=0))
+        self.add_section(part, rule=False)
+        return part
+
+    def _build_figures(self) -> None:
+        self.title = label("", "title", wrap=True)
+        self.detail = label("", "small", wrap=True)
+        self.delivered, self.posted, self.waiting, self.failed = (
+            MailingCountLabel("ok"),
+            MailingCountLabel(),
+            MailingCountLabel(),
+            MailingCountLabel("bad"),
+        )
+        self.bar = StackBar(thickness=8)
+        part = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
+        part.add(
+            column(self.title, self.detail, spacing=1),
+            row((self.delivered, 1), (self.posted, 1), (self.waiting, 1), (self.failed, 1)),
+            self.bar,
+        )
+        self.add_section(part, rule=False)
+
+    def _build_letters(self) -> None:
+        self._printed, self._drafted = label("", "medium"), label("", "medium")
+        self.posted_all, self.sent_all = MarkSentButton(_("They are posted")), MarkSentButton(_("Everything has left"))
+        self.print_all = button(_("Print…"), "link", on=self._print_letters, compact=True)
+        self.moved = label("", "small", tone="warn", wrap=True)
+        self.stale_warning = label("", "small", tone="warn", wrap=True)
+        self.withdraw_button = button(
+            "", "link", compact=True, on=lambda: self._actions.withdraw_letters(self._stale_ids)
+        )
+        parts = []
+        for count_label, extra_buttons, sent_button, state in (
+            (self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
+            (self._drafted, (), self.sent_all, MessageState.DRAFTED),
+        ):
+            sent_button.all_requested.connect(partial(self._mark_sent, state))
+            sent_button.some_requested.connect(self._open_mark_sent_dialog)
+            section = SidePanelSection()
+            section.add(row(count_label, None, *extra_buttons, sent_button))
+            if state is MessageState.PRINTED:
+                section.add(self.moved, self.stale_warning, row(self.withdraw_button, None))
+            parts.append(self._add_part(section))
+        self._to_post, self._to_send = parts
+
+    def _build_recipients(self) -> None:
+        self.recipients = EntryList(8)
+        self.all_recipients = button("", "link", on=self.open_recipients, compact=True)
+        section = SidePanelSection()
+        section.add(row(label(_("Recipients"), "strong"), None, self.all_recipients), self.recipients)
+        self.add_section(section)
+
+    def take_focus(self) -> None:
+        """Focus the first listed recipient."""
+        lines = self.recipients.lines()
+        if lines:
+            lines[0].setFocus(Qt.FocusReason.OtherFocusReason)
+
+    # Display
+
+    def show_mailing(self, mailing_id: int, search: str = "") -> None:
+        """Load and show a mailing; recipients who match ``search`` are listed in preference."""
+        self.search = search
+
+        def read(app: Application) -> MailingPanelData:
+            outbox = app.outbox
+            return outbox.mailing(mailing_id), outbox.messages(mailing_id), outbox.find_stale_letters(mailing_id)
+
+        self._live.set_query(read, self._show, on_refused=lambda _error: self.closed.emit())
+
+    def _show(self, data: MailingPanelData) -> None:
+        self._row, self._messages, self._stale_ids = data
+        mailing = self._row
+        self.family.set_state(mailing_text.format_category(mailing))
+        state = mailing_text.build_status_pill(mailing)
+        self.state.set_state(state.text, state.tone, state.sign)
+        self.title.setText(mailing.title)
+        created_at = self._context.to_local_time(mailing.created_at)
+        day = (
+            f"{locale_formatting.format_weekday(created_at.date())} "
+            f"{mailing_text.format_day_and_month(created_at.date(), self._context.today())}"
+        )
+        when = _(
+            "{date} at {time}", date=day[:1].upper() + day[1:], time=locale_formatting.format_time(created_at.time())
+        )
+        self.detail.setText(" · ".join(filter(None, (when, mailing.created_by))))
+        self._show_figures(mailing)
+        self._show_recipients()
+
+    def _show_figures(self, mailing: MailingRow) -> None:
+        emails = sum(mailing.emails.get(state, 0) for state in SENT_STATES)
+        letters = sum(mailing.letters.get(state, 0) for state in SENT_STATES)
+        waiting = mailing.count((*IN_PROGRESS_STATES, MessageState.DRAFTED, MessageState.PRINTED))
+        failed = mailing.count(NEEDS_REVIEW_STATES)
+        figures = (
+            (self.delivered, emails, "ok_fill", ngettext("e-mail delivered", "e-mails delivered", emails)),
+            (self.posted, letters, "plum_fill", ngettext("letter posted", "letters posted", letters)),
+            (self.waiting, waiting, "neutral_fill", _("to leave")),
+            (self.failed, failed, "bad_fill", _("to redo")),
+        )
+        for figure, number, _token, text in figures:
+            figure.set_count(number, text)
+        parts = [BarPart(value=number, token=token, text=text) for _f, number, token, text in figures if number]
+        self.bar.set_parts(parts, sentence=", ".join(f"{part.value:.0f} {part.text}" for part in parts))
+        printed, drafted = mailing.letters.get(MessageState.PRINTED, 0), mailing.emails.get(MessageState.DRAFTED, 0)
+        self._printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
+        self._drafted.setText(ngettext("{count} draft to send", "{count} drafts to send", drafted))
+        moved = [message.name for message in self._messages if mailing_text.has_outdated_address(message)]
+        self.moved.setText(_("The address has changed since: {names}. Correct the envelope.", names=", ".join(moved)))
+        self.moved.setVisible(bool(moved))
+        stale_names = [message.name for message in self._messages if message.id in self._stale_ids]
+        names = ", ".join(stale_names[:_MAX_LISTED]) + ("…" if len(stale_names) > _MAX_LISTED else "")
+        self.stale_warning.setText(_("What the letter says has changed since: {names}.", names=names))
+        self.stale_warning.setVisible(bool(stale_names))
+        self.withdraw_button.setText(
+            ngettext("Do not post this letter", "Do not post these {count} letters", len(stale_names))
+        )
+        self.withdraw_button.setVisible(bool(stale_names) and not self._context.opened.store.is_read_only)
+        self._to_post.setVisible(bool(printed))
+        self._to_send.setVisible(bool(drafted))
+
+    def _show_recipients(self) -> None:
+        replaced = {message.replaces_id for message in self._messages}
+        # Also list e-mails deferred by the recipient's server.
+        troubled = (
+            message
+            for message in self._messages
+            if message.state in NEEDS_REVIEW_STATES or (message.trouble and message.reply)
+        )
+        to_redo = [message for message in troubled if message.id not in replaced]
+        has_letters = any(message.state is MessageState.POSTED for message in self._messages)
+        self.failed_deliveries.show_messages(to_redo, has_letters=has_letters)
+        self._failed_section.setVisible(bool(to_redo) or has_letters)
+        matches = [
+            message
+            for message in self._messages
+            if self.search and matches_search_key(self.search, build_message_search_key(message))
+        ]
+        others = [message for message in self._messages if message not in to_redo]
+        others.sort(
+            key=lambda message: (
+                message.state is not MessageState.LATER,
+                not mailing_text.has_outdated_address(message),
+            )
+        )
+        self._listed = tuple((matches or others or self._messages)[:_MAX_LISTED])
+        self.recipients.set_entries([self._build_entry(message) for message in self._listed])
+        for index, entry in enumerate(self.recipients.lines()):
+            if not entry.property("answers"):
+                entry.setProperty("answers", True)
+                entry.clicked.connect(partial(self._open_message, index))
+        total = len(self._messages)
+        self.all_recipients.setText(_("All {count}", count=locale_formatting.format_number(total)))
+        self.all_recipients.setVisible(total > len(self._listed))
+
+    def _build_entry(self, message: MessageRow) -> ListEntry:
+        tone = "bad" if message.state in NEEDS_REVIEW_STATES else "text2"
+        sent_on = (
+            self._context.to_local_time(self._row.created_at).date() if self._row is not None else self._context.today()
+        )
+        status = mailing_text.format_delivery_status(
+            message, self._context.to_local_time, sent_on
+        )  # the date is shown above
+        return ListEntry(
+            title=message.name,
+            detail=status,
+            icon=mailing_text.get_channel_icon(message),
+            icon_tone=tone,
+            tip=_("See what was sent"),
+        )
+
+    # Actions
+
+    def _open_message(self, index: int, _is_checked: bool = False) -> None:
+        if index < len(self._listed):
+            open_sent_message(self, self._context, self._listed[index])
+
+    def open_recipients(self) -> None:
+        """Open the searchable list of all the mailing's recipients."""
+        if self._row is not None:
+            open_mailing_recipients(self, self._context, self._row)
+
+    def _mark_sent(self, state: MessageState) -> None:
+        if self._row is not None:
+            message_ids = [message.id for message in self._messages if message.state is state]
+            self._actions.mark_sent(self._row.id, message_ids=message_ids)
+
+    def _print_letters(self) -> None:
+        if self._row is not None:
+            self._actions.print_letters(self._row)
+
+    def _open_mark_sent_dialog(self) -> None:
+        if self._row is not None:
+            open_mark_sent_dialog(self, self._context, self._row.id)
+
+    def _open_more(self) -> None:
+        if self._row is not None:
+            menu = PlainMenu(self)
+            menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+            self.fill_menu(menu, self._row)
+            menu.popup(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
+
+    def fill_menu(self, menu: QMenu, mailing: MailingRow) -> None:
+        """Add to a menu the actions available for a mailing in its current state."""
+        go, about, actions = self._context.go_to, mailing.about_id, self._actions
+        if mailing.about_table == "meeting" and about is not None:
+            menu.addAction(_("Open the meeting"), lambda: go(MeetingRoute(about)))
+        elif mailing.about_table == "event" and about is not None:
+            menu.addAction(_("Open the event"), lambda: go(EventRoute(about)))
+        elif mailing.about_table == "campaign":
+            menu.addAction(_("See the dues"), lambda: go(DuesRoute()))
+        menu.addAction(_("All recipients…"), lambda: open_mailing_recipients(self, self._context, mailing))
+        if any(state in mailing.letters for state in (MessageState.POSTED, MessageState.RETURNED)):
+            menu.addAction(_("A letter came back…"), lambda: open_returned_letter_dialog(self, self._context))
+        if mailing.count(mailing_text.OUTGOING_STATES):  # the card shows one mailing only
+            menu.addSeparator()
+            text, call = (_("Resume"), actions.resume) if mailing.is_paused else (_("Suspend"), actions.pause)
+            menu.addAction(text, lambda: call(mailing.id))
+        if mailing.count(mailing_text.OUTGOING_STATES) and not mailing.count(SENT_STATES):
+            menu.addAction(_("Hold it back"), lambda: self._actions.withdraw(mailing.id))

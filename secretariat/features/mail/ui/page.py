@@ -1,0 +1,326 @@
+"""Show the « Courrier » tab: mailings, weekly newsletter, templates and press."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import (
+    ComposerRoute,
+    FailedDeliveriesRoute,
+    LettersToPostRoute,
+    MailingRoute,
+    NewsletterRoute,
+    PressRoute,
+    Route,
+    TemplatesRoute,
+)
+from secretariat.features.mail.rows import MailingRow
+from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.features.mail.ui.account_dialog import MailAccountButton, open_saved_account_dialog
+from secretariat.features.mail.ui.composer.drafts import LetterDraftsMenu
+from secretariat.features.mail.ui.mailing_detail_panel import WIDTH, MailingPanel
+from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
+from secretariat.features.mail.ui.outbox_actions import MailingActions
+from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard
+from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.table_columns import build_mailing_columns
+from secretariat.features.mail.ui.template_list import TemplateList
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.subtabs import SubTabs
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+if TYPE_CHECKING:
+    from secretariat.features.newsletter.ui.page import NewsletterPage
+    from secretariat.features.press.ui.page import PressPage
+
+_DEBOUNCE_MS, _MIN_LIST_HEIGHT = 150, 64
+_FILTERS = {
+    "all": lambda _row: True,
+    "redo": lambda row: row.count(NEEDS_REVIEW_STATES) > 0,
+    "send": lambda row: row.count((MessageState.DRAFTED,)) > 0,
+    "post": lambda row: row.count((MessageState.PRINTED,)) > 0,
+}
+
+
+class MailPage(Page):
+    """Show the mailings (« Envois ») with filters, a progress card and a side panel, and host the sub-tabs."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self._pending_mailing_id: int | None = None
+        self._is_first_load = True
+        self.record_actions = MailingActions(context, self)
+        self.account = MailAccountButton(context)
+        tabs = [
+            ("outbox", _("Mailings")),
+            ("letter", _("The letter")),
+            ("wordings", _("Models")),
+            ("press", _("Press and partners")),
+        ]
+        self.tabs = SubTabs(tabs, self.account)
+        self._build_bar()
+        self._build_list()
+        self.panel = MailingPanel(context, self.record_actions)
+        self.split = ListPanelSplitter(self._left, self.panel, below=self.bar)
+        self._parts = make_stack(self.split)
+        self.tabs.chosen.connect(lambda _key: self._show_current_tab())
+        self.tabs.activated.connect(self.activate)
+        self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
+        self.live = LiveQuery(self, context, self._load_mailings, self._show)
+        LiveQuery(self, context, lambda app: app.outbox.withdrawn_mailing_ids(), self.drafts_menu.sync_with_outbox)
+        self._connect()
+
+    def _build_bar(self) -> None:
+        self.search = SearchField(_("Person, subject…"), key="Ctrl+F", delay=_DEBOUNCE_MS, widths=(248, 248))
+        self.chips = ChipBar()
+        for key, text in (
+            ("all", pgettext("mailings", "All")),
+            ("redo", _("To redo")),
+            ("send", _("To send")),
+            ("post", _("To post")),
+        ):
+            self.chips.add_state(key, text)
+        self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
+        self.bar = Toolbar()
+        self.bar.add_left(self.search, 8, self.chips)
+        self.drafts_menu = LetterDraftsMenu(self.context)
+        self.bar.add_right(self.drafts_menu.button, self.write)
+
+    def _build_list(self) -> None:
+        self.card = SendingProgressCard(self.context.mail_sender, self.context.opened.store.workstation)
+        self.model = RowTableModel(
+            build_mailing_columns(self.context.to_local_time, self.context.today),
+            search=lambda _row: "",
+            group=lambda row: mailing_text.build_date_heading(self._get_sending_date(row), self.context.today()),
+        )
+        self.table = RowTableView(self.model, row_height=46, name=_("Mailings"))
+        self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        self.empty = EmptyState("send", "")
+        self._lists = make_stack(wrap_in_card(self.table))
+        add_page(self._lists, make_centred_panel(self.empty, "window"))
+        self._lists.setMinimumHeight(_MIN_LIST_HEIGHT)  # in a short window the list shrinks, not the card
+        content = Panel("window", margins=(16, 12, 16, 16), spacing=12)
+        content.add(self.card, (self._lists, 1))
+        self._left = Panel("window", margins=(0,), spacing=0)
+        self._left.add(self.bar, (content, 1))
+
+    def _connect(self) -> None:
+        self.search.searched.connect(lambda _text: self.live.reload())
+        self.search.list_focus_requested.connect(self.table.setFocus)
+        self.chips.chosen.connect(self._on_filter_chosen)
+        self.model.shown_changed.connect(self._update_empty_state)
+        self.table.current_changed.connect(self._open_row)
+        self.table.clicked.connect(lambda _index: self._open_row(self.table.current_row()))
+        self.table.activated_row.connect(lambda _row: self.panel.take_focus())
+        self.table.menu_requested.connect(self._open_menu)
+        self.panel.closed.connect(self.split.hide_panel)
+        self.account.clicked.connect(self._open_account)
+        card, actions = self.card, self.record_actions
+        card.pause_requested.connect(actions.pause)
+        card.resume_requested.connect(actions.resume)
+        card.cancel_requested.connect(actions.cancel_remaining)
+        card.mark_sent_requested.connect(actions.mark_sent)
+        card.print_requested.connect(actions.print_letters)
+        card.mark_some_sent_requested.connect(lambda mailing_id: open_mark_sent_dialog(self, self.context, mailing_id))
+        card.opened.connect(self._open)
+        card.account_requested.connect(self._open_account)
+
+    @cached_property
+    def newsletter(self) -> NewsletterPage:
+        """Return the weekly newsletter page, building it on first use."""
+        from secretariat.features.newsletter.ui.page import NewsletterPage
+
+        page = NewsletterPage(self.context)
+        add_page(self._parts, page)
+        return page
+
+    @cached_property
+    def templates(self) -> TemplateList:
+        """Return the list of templates, building it on first use."""
+        page = TemplateList(self.context)
+        add_page(self._parts, page)
+        return page
+
+    @cached_property
+    def press(self) -> PressPage:
+        """Return the « Presse et partenaires » page, building it on first use."""
+        from secretariat.features.press.ui.page import PressPage
+
+        page = PressPage(self.context)
+        add_page(self._parts, page)
+        return page
+
+    @property
+    def _is_on_press(self) -> bool:
+        return self.tabs.current() == "press"
+
+    def _show_current_tab(self) -> None:
+        pages = {"letter": lambda: self.newsletter, "wordings": lambda: self.templates, "press": lambda: self.press}
+        self._parts.setCurrentWidget(pages.get(self.tabs.current(), lambda: self.split)())
+        if self._is_on_newsletter:
+            self.newsletter.activate()
+
+    @property
+    def _is_on_newsletter(self) -> bool:
+        return self.tabs.current() == "letter"
+
+    # Page interface called by the window
+
+    def activate(self) -> None:
+        """Refresh the drafts menu and focus the content of the current tab."""
+        self.drafts_menu.refresh()
+        if self._is_on_newsletter:
+            self.newsletter.activate()
+        elif self._is_on_press:
+            self.press.activate()
+        else:
+            (self.table if self.tabs.current() == "outbox" else self.templates.table).setFocus()
+
+    def search_field(self) -> SearchField | None:
+        return None if self._is_on_newsletter else self.press.search_field() if self._is_on_press else self.search
+
+    def new_record(self) -> None:
+        """Open the composer, or create a record on the press tab."""
+        if self._is_on_press:
+            self.press.new_record()
+        else:
+            self.context.go_to(ComposerRoute())
+
+    def print_rows(self) -> None:
+        """Print the newsletter if its tab is shown, otherwise the current list."""
+        if self._is_on_newsletter:
+            self.newsletter.print_rows()
+        else:
+            super().print_rows()
+
+    def go_to(self, route: Route) -> None:
+        """Open the tab or the mailing that the route points to, the outbox by default."""
+        self.tabs.choose("outbox")
+        match route:
+            case NewsletterRoute():
+                self.tabs.choose("letter")
+            case PressRoute():
+                self.tabs.choose("press")
+                self.press.go_to(route)
+            case TemplatesRoute():
+                self.tabs.choose("wordings")
+            case MailingRoute(mailing_id):
+                self.search.clear()
+                self._pending_mailing_id = mailing_id
+                self.live.reload()
+            case FailedDeliveriesRoute():
+                self.live.call_when_loaded(lambda: self._show_first("redo"))
+            case LettersToPostRoute():
+                self.live.call_when_loaded(lambda: self._show_first("post"))
+
+    def focus_areas(self) -> list[QWidget]:
+        if self._is_on_press:
+            return [self.tabs, *self.press.focus_areas()]
+        return [
+            self.tabs,
+            *(self.newsletter.focus_areas() if self._is_on_newsletter else (self.bar, self.table, self.panel)),
+        ]
+
+    def on_escape(self) -> None:
+        """Handle Escape: clear the search, or else close the side panel."""
+        if self._is_on_newsletter:
+            self.newsletter.on_escape()
+        elif self._is_on_press:
+            self.press.on_escape()
+        elif self.search.text():
+            self.search.clear()
+        elif self.split.is_panel_shown:
+            self.split.hide_panel()
+
+    # Loading and display
+
+    def _get_sending_date(self, row: MailingRow) -> date:
+        return self.context.to_local_time(row.created_at).date()
+
+    def _load_mailings(self, app: Application) -> tuple[MailingRow, ...]:
+        return app.outbox.mailings(self.search.text().strip())
+
+    def _show(self, rows: Sequence[MailingRow]) -> None:
+        """Show the mailings; unless a search is active, one in progress also appears on the card."""
+        waiting = () if self.search.text().strip() else filter(mailing_text.has_unsent_messages, reversed(rows))
+        # Prefer a mailing that is being sent automatically, so that it can be stopped from the card.
+        self.card.show_mailing(
+            min(waiting, key=lambda row: (not row.count(mailing_text.OUTGOING_STATES), row.is_paused), default=None)
+        )
+        self.model.replace(rows)
+        self.chips.set_counts({key: sum(map(test, rows)) for key, test in _FILTERS.items()})
+        for key in ("redo", "send", "post"):
+            self.chips.chip(key).setVisible(any(map(_FILTERS[key], rows)) or self.chips.current() == key)
+        mailing_id, self._pending_mailing_id = self._pending_mailing_id, None
+        if mailing_id is not None:
+            self._open(mailing_id)
+        elif self.split.is_panel_shown and (not rows or (self.search.text() and self.table.current_row() is None)):
+            self.split.hide_panel()
+        elif self.split.is_panel_shown and self.panel.search != self.search.text().strip():
+            self._open_row(self.table.current_row())
+        elif self._is_first_load and not self.split.is_narrow:
+            self.table.step(1)
+        self._is_first_load = False
+
+    def _update_empty_state(self) -> None:
+        is_empty = not self.model.rowCount()
+        self._lists.setCurrentIndex(1 if is_empty else 0)
+        if not is_empty:
+            return
+        text, is_filtered = self.search.text().strip(), self.chips.current() != "all"
+        if text:
+            self.empty.set_texts(_("Nobody and nothing matches “{text}”", text=text))
+        else:
+            self.empty.set_texts(_("Nothing here") if is_filtered else _("Nothing has left yet."))
+        everything = button(_("Show everything"), icon="x", on=self._show_all)
+        write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
+        self.empty.set_actions([everything if text or is_filtered else write])
+
+    def _show_all(self) -> None:
+        self.search.clear()
+        self.chips.choose("all")
+
+    def _on_filter_chosen(self, key: str) -> None:
+        self.model.set_filter("state", _FILTERS[key])
+
+    def _show_first(self, key: str) -> None:
+        self.chips.choose(key)
+        rows = self.model.shown_rows()
+        if rows:
+            self.table.select_id(rows[0].id)
+
+    def _open_row(self, row: MailingRow | None) -> None:
+        if row is not None:
+            self._open(row.id, select=False)
+
+    def _open(self, mailing_id: int, *, select: bool = True) -> None:
+        if select and self.table.select_id(mailing_id):
+            return  # selecting the row opens the panel
+        self.panel.show_mailing(mailing_id, self.search.text().strip())
+        self.split.show_panel(WIDTH)
+
+    def _open_menu(self, position: QPoint, rows: Sequence[MailingRow]) -> None:
+        menu = PlainMenu(self)
+        self.panel.fill_menu(menu, rows[0])
+        menu.popup(position)
+
+    def _open_account(self) -> None:
+        open_saved_account_dialog(self, self.context)

@@ -1,0 +1,233 @@
+"""Show the progress of the current mailing, and what blocks it, in a card above « Envois »."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from PySide6.QtCore import QPoint, Qt, QTimer, Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.mail.rows import MailingRow
+from secretariat.features.mail.rules import SENT_STATES, MessageState, SendingHaltReason
+from secretariat.features.mail.ui.background_sender import BackgroundMailSender
+from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.icons import set_icon
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    ThemedIcon,
+    button,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_SECOND_MS = 1_000
+
+
+class MarkSentButton(QWidget):
+    """Mark all messages as sent today; the arrow's menu offers another date or a selection."""
+
+    all_requested = Signal()
+    some_requested = Signal()
+
+    def __init__(self, text: str, kind: str = "link", parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.all = button(text, kind, on=self.all_requested.emit, compact=True)
+        self.more = icon_button("down", _("Another day, or only some"), on=self._open_menu, compact=True)
+        self.setLayout(row(self.all, self.more, spacing=0))
+
+    def _open_menu(self) -> None:
+        menu = PlainMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.addAction(_("Another day, or only some…"), self.some_requested.emit)
+        menu.popup(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
+
+
+class SendingProgressCard(CardPanel):
+    """Show the progress of one mailing and emit the user's requests to the page."""
+
+    pause_requested = Signal(int)
+    resume_requested = Signal(int)
+    cancel_requested = Signal(object)
+    mark_sent_requested = Signal(int)
+    mark_some_sent_requested = Signal(int)
+    print_requested = Signal(object)
+    opened = Signal(int)
+    account_requested = Signal()
+
+    def __init__(self, mail_sender: BackgroundMailSender, workstation: str, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 12, 16, 12), spacing=10, parent=parent)
+        self._mail_sender, self._workstation = mail_sender, workstation
+        self._row: MailingRow | None = None
+        self.title = label("", "sub")
+        self.pill = Pill()
+        self.pause_button = button("", icon="pause", on=self._on_pause_clicked, compact=True)
+        self.cancel_button = button(
+            _("Do not send the rest"), "quiet", on=lambda: self.cancel_requested.emit(self._row), compact=True
+        )
+        self.sent = MarkSentButton(_("Everything has left"), "secondary")
+        self.bar = StackBar(thickness=12)
+        self.done = label("", "strong")
+        self.details = label("", "small")
+        self.printed = label("", "medium")
+        self.posted = MarkSentButton(_("They are posted"))
+        print_button = button(_("Print…"), "link", on=lambda: self.print_requested.emit(self._row), compact=True)
+        self._letters = wrap_layout(row(ThemedIcon("printer"), self.printed, print_button, self.posted, spacing=8))
+        self.strip = ResultStrip()
+        self._fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
+        self.strip.add_action(self._fix_button)
+        self.add(
+            row(self.title, self.pill, None, self.cancel_button, self.pause_button, self.sent, spacing=10),
+            self.bar,
+            row(self.done, self.details, None, self._letters),
+            self.strip,
+        )
+        for sent_button in (self.posted, self.sent):
+            sent_button.all_requested.connect(lambda: self.mark_sent_requested.emit(self._mailing_id()))
+            sent_button.some_requested.connect(lambda: self.mark_some_sent_requested.emit(self._mailing_id()))
+        self._countdown_timer = QTimer(self)
+        self._countdown_timer.setInterval(_SECOND_MS)
+        self._countdown_timer.timeout.connect(self._refresh)
+        mail_sender.changed.connect(self._refresh)
+        self.hide()
+
+    def show_mailing(self, mailing: MailingRow | None) -> None:
+        """Show a mailing in progress, or hide the card for None."""
+        self._row = mailing
+        self._refresh()
+        set_shown(self, mailing is not None)
+
+    def _mailing_id(self) -> int:
+        return self._row.id if self._row is not None else 0
+
+    def _refresh(self) -> None:
+        mailing = self._row
+        if mailing is None:
+            self._countdown_timer.stop()
+            return
+        now = self._mail_sender.now()
+        delay = mailing.held_until - now if mailing.held_until is not None else timedelta()
+        is_held = delay > timedelta() and not mailing.is_paused
+        (self._countdown_timer.start if is_held else self._countdown_timer.stop)()
+        self.title.setText(mailing.title)
+        is_mine = mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders()
+        is_sending = bool(mailing.count(mailing_text.OUTGOING_STATES))
+        self._update_status(mailing, round(delay.total_seconds()) if is_held else 0, is_mine)
+        self.pause_button.setText(_("Resume") if mailing.is_paused else _("Suspend"))
+        set_icon(self.pause_button, "play" if mailing.is_paused else "pause")
+        self.pause_button.setVisible(is_mine and is_sending)
+        self.cancel_button.setVisible(is_mine and is_sending and mailing.is_paused)
+        self.sent.setVisible(is_mine and not is_sending)
+        self._update_progress(mailing, is_mine)
+        self._update_problem_strip(mailing, is_mine)
+
+    def _update_status(self, mailing: MailingRow, held_s: int, is_mine: bool) -> None:
+        drafted = mailing.emails.get(MessageState.DRAFTED, 0)
+        if not mailing.count(mailing_text.OUTGOING_STATES):
+            text = ngettext("{count} draft to send", "{count} drafts to send", drafted)
+            self.pill.set_state(text, "warn", "part")
+        elif held_s:
+            self.pill.set_state(_("Leaves in {count} s", count=held_s), "info", "wait")
+        elif not mailing.is_paused and is_mine and self._mail_sender.halt is SendingHaltReason.NETWORK:
+            self.pill.set_state(_("Waiting for the network"), "warn", "part")
+        elif not mailing.is_paused and is_mine and self._mail_sender.halt is not None:
+            self.pill.set_state(_("Waiting"), "warn", "part")
+        else:
+            state = mailing_text.build_sending_pill(mailing)
+            self.pill.set_state(state.text, state.tone, state.sign)
+
+    def _update_progress(self, mailing: MailingRow, is_mine: bool) -> None:
+        total = mailing_text.count_not_withdrawn(mailing.emails)
+        done = sum(mailing.emails.get(state, 0) for state in SENT_STATES)
+        text = ngettext(
+            "{count} e-mail delivered of {total}", "{count} e-mails delivered of {total}", done, total=total
+        )
+        self.bar.set_parts([BarPart(value=done, token="info_fill", text=text)], total=total, sentence=text)
+        self.done.setText(text)
+        waiting, refused = mailing.count(mailing_text.OUTGOING_STATES), mailing.emails.get(MessageState.REFUSED, 0)
+        details = [ngettext("{count} e-mail refused", "{count} e-mails refused", refused)] if refused else []
+        if not is_mine:
+            details.append(_("from the computer of {name}", name=mailing.created_by))
+        elif waiting and not mailing.is_paused and self._mail_sender.halt is None:
+            details.append(mailing_text.format_time_left(waiting * self._mail_sender.pace_s))
+            details.append(_("leave the program open"))
+        self.details.setText(" · ".join(details))
+        printed = mailing.letters.get(MessageState.PRINTED, 0)
+        self.printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
+        self._letters.setVisible(bool(printed))
+
+    def _update_problem_strip(self, mailing: MailingRow, is_mine: bool) -> None:
+        """Show what blocks sending and how to fix it, or that sending resumed without duplicates."""
+        mail_sender, uncertain = self._mail_sender, mailing.emails.get(MessageState.UNCERTAIN, 0)
+        halt = mail_sender.halt if is_mine and mailing.count(mailing_text.OUTGOING_STATES) else None
+        verb = ""
+        if halt is SendingHaltReason.PASSWORD:
+            self.strip.set_result(
+                "bad",
+                _("{name} refuses the password", name=mail_sender.halt_detail),
+                _("Nothing is lost: the messages leave once it is corrected."),
+            )
+            verb = _("Correct")
+        elif halt is SendingHaltReason.UNTYPED:
+            self.strip.set_result(
+                "warn",
+                _("Type the password of {address} again", address=mail_sender.halt_detail),
+                _("This computer does not keep it. Nothing is lost: the messages leave then."),
+            )
+            verb = _("Type it")
+        elif halt is SendingHaltReason.ACCOUNT:
+            self.strip.set_result(
+                "warn",
+                _("No address to send from on this computer"),
+                _("Nothing is lost: the messages leave once there is one."),
+            )
+            verb = _("Choose it")
+        elif halt is SendingHaltReason.LIMIT and mail_sender.until is not None:
+            text = _("Goes on {at}: {reason}", at=self._format_time(mail_sender.until), reason=mail_sender.halt_detail)
+            self.strip.set_result("info", text)
+        elif halt is SendingHaltReason.SERVER:
+            self.strip.set_result("warn", mail_sender.halt_detail, _("Nothing is lost: it is tried again in a moment."))
+        elif uncertain:
+            text = ngettext("{count} uncertain message", "{count} uncertain messages", uncertain)
+            self.strip.set_result("warn", text, _("The line was cut while it left: it is not sent again by itself."))
+            verb = _("See")
+        elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed[0]:
+            self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("Nobody was written to twice."))
+        else:
+            self.strip.set_result("info", "")
+        self._fix_button.setText(verb)
+        self._fix_button.setVisible(bool(verb))
+
+    def _format_resumed(self, resumed: tuple[datetime, timedelta | None]) -> str:
+        resumed_at, outage = resumed
+        if outage is None:
+            return _("Gone on {at}, where the program had been closed", at=self._format_time(resumed_at))
+        minutes = max(1, round(outage.total_seconds() / 60))
+        return ngettext(
+            "Gone on {at}, after {count} minute without a network",
+            "Gone on {at}, after {count} minutes without a network",
+            minutes,
+            at=self._format_time(resumed_at),
+        )
+
+    def _format_time(self, at: datetime) -> str:
+        local = self._mail_sender.to_local_time
+        return mailing_text.format_timestamp(local(at), local(self._mail_sender.now()).date())
+
+    def _on_pause_clicked(self) -> None:
+        if self._row is not None:
+            (self.resume_requested if self._row.is_paused else self.pause_requested).emit(self._row.id)
+
+    def _on_fix_clicked(self) -> None:
+        if self._mail_sender.halt in (SendingHaltReason.PASSWORD, SendingHaltReason.UNTYPED, SendingHaltReason.ACCOUNT):
+            self.account_requested.emit()
+        else:
+            self.opened.emit(self._mailing_id())

@@ -1,0 +1,1 @@
+"""Provide the mail widgets that the screens of other features may use."""

@@ -1,0 +1,228 @@
+"""Format the status, recipients and dates of mailings and messages for display."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from datetime import date, datetime, timedelta
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.features.events.letter_templates import THANKS
+from secretariat.features.mail.rows import MailingRow, MessageRow
+from secretariat.features.mail.rules import (
+    IN_PROGRESS_STATES,
+    NEEDS_REVIEW_STATES,
+    SENT_STATES,
+    BounceReason,
+    MessageState,
+    StaleReason,
+)
+from secretariat.features.mail.text import format_return_reason
+from secretariat.features.members.rules import Channel
+from secretariat.features.press.text import RELEASE
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+
+ToLocalTime = Callable[[datetime], datetime]
+
+CHANNEL_ICONS = {
+    Channel.EMAIL: "mail",
+    Channel.PAPER: "printer",
+    Channel.REGISTERED: "sign",
+    Channel.HAND: "usercheck",
+}
+OUTGOING_STATES = frozenset({MessageState.WAITING, MessageState.SENDING})
+_WITHDRAWN_STATES = frozenset({MessageState.WITHDRAWN})
+
+
+def count_not_withdrawn(counts: Mapping[MessageState, int]) -> int:
+    """Return the total number of messages, excluding withdrawn ones."""
+    return sum(number for state, number in counts.items() if state not in _WITHDRAWN_STATES)
+
+
+def build_status_pill(row: MailingRow) -> PillSpec:
+    """Build the status pill of a mailing. States that need user action take priority."""
+    to_redo, drafted = row.count(NEEDS_REVIEW_STATES), row.count((MessageState.DRAFTED,))
+    printed = row.count((MessageState.PRINTED,))
+    if to_redo:
+        return PillSpec(text=ngettext("{count} to redo", "{count} to redo", to_redo), tone="bad", sign="act")
+    if row.count(OUTGOING_STATES):
+        return build_sending_pill(row)
+    if drafted:
+        return PillSpec(text=ngettext("{count} draft left", "{count} drafts left", drafted), tone="warn", sign="part")
+    if printed:
+        return PillSpec(text=ngettext("{count} to post", "{count} to post", printed), tone="warn", sign="part")
+    if row.count(IN_PROGRESS_STATES):
+        later = row.count(IN_PROGRESS_STATES)
+        return PillSpec(text=ngettext("{count} to retry", "{count} to retry", later), tone="info", sign="wait")
+    if (sent := row.count(SENT_STATES)) and (withdrawn := row.count(_WITHDRAWN_STATES)):
+        return PillSpec(
+            text=ngettext("{count} sent of {total}", "{count} sent of {total}", sent, total=sent + withdrawn),
+            sign="part",
+        )
+    if row.count(SENT_STATES):
+        return PillSpec(text=_("Delivered") if count_not_withdrawn(row.emails) else _("Posted"), tone="ok", sign="done")
+    return PillSpec(text=_("Taken back"), sign="none")
+
+
+def build_sending_pill(row: MailingRow) -> PillSpec:
+    """Build the « Suspended » or « Under way » pill of a mailing with queued e-mails."""
+    if row.is_paused:
+        return PillSpec(text=_("Suspended"), tone="warn", sign="part")
+    return PillSpec(text=_("Under way"), tone="info", sign="part")
+
+
+def has_unsent_messages(row: MailingRow) -> bool:
+    """Return whether a mailing has queued e-mails or drafts to send by hand."""
+    return row.count((*OUTGOING_STATES, MessageState.DRAFTED)) > 0
+
+
+def format_category(row: MailingRow) -> str:
+    """Return the name of the feature that a mailing belongs to, such as « Meetings » or « Dues »."""
+    match row.about_table:
+        case "meeting":
+            return _("Meetings")
+        case "campaign":
+            return _("Dues")
+        case "event":
+            return _("Events")
+        case "project":
+            return _("Labelled projects")
+    return _("Mail")
+
+
+def format_recipients(row: MailingRow) -> str:
+    """Summarise the recipients of a mailing, e.g. « À 179 adhérents » or « À Dédale Ingénierie »."""
+    if row.reader_count == 1:
+        return _("To {name}", name=row.reader)
+    if row.kind == THANKS.name:
+        return ngettext("To {count} who came", "To the {count} who came", row.reader_count)
+    if row.about_table == "event":
+        return ngettext("To {count} guest", "To {count} guests", row.reader_count)
+    if row.about_table and row.kind != RELEASE.name:
+        return ngettext("To {count} member", "To {count} members", row.reader_count)
+    return ngettext("To {count} reader", "To {count} readers", row.reader_count)
+
+
+def format_sent_date(day: date, today: date) -> str:
+    """Format a sending date relative to today: « aujourd’hui », « hier », « ven. 4 », « 18 nov. »."""
+    if day == today:
+        return _("today")
+    if day == today - timedelta(days=1):
+        return _("yesterday")
+    if (day.year, day.month) == (today.year, today.month):
+        return f"{locale_formatting.format_weekday(day)[:3]}.{locale_formatting.NO_BREAK}{day.day}"
+    return locale_formatting.format_short_day_month(day, today)
+
+
+def format_date_or_today(day: date, today: date) -> str:
+    """Format a date as « aujourd’hui » or as day and short month, e.g. « 4 déc. »."""
+    return _("today") if day == today else locale_formatting.format_short_day_month(day, today)
+
+
+def build_date_heading(day: date, today: date) -> tuple[object, str]:
+    """Return the ``(sort key, title)`` of the week or month that a mailing is grouped under."""
+    if day >= today - timedelta(days=today.weekday()):
+        return 0, _("This week")
+    if (day.year, day.month) == (today.year, today.month):
+        return 1, _("Earlier in {month}", month=_format_month(day))
+    text = locale_formatting.format_month_year(day)
+    return 2 - day.replace(day=1).toordinal() / 10**7, text[:1].upper() + text[1:]
+
+
+def _format_month(day: date) -> str:
+    return locale_formatting.format_month_year(day).rsplit(" ", 1)[0]
+
+
+def format_day_and_month(day: date, today: date) -> str:
+    """Format a date as « 4 décembre », adding the year if it is not the current one."""
+    text = locale_formatting.format_date(day)
+    return text.rsplit(" ", 1)[0] if day.year == today.year else text
+
+
+def format_timestamp(local_time: datetime, today: date) -> str:
+    """Format a local time as « à 10 h 12 », or « le 4 décembre à 10 h 12 » if it is not today."""
+    time = locale_formatting.format_time(local_time.time())
+    if local_time.date() == today:
+        return _("at {time}", time=time)
+    return _("on {day} at {time}", day=format_day_and_month(local_time.date(), today), time=time)
+
+
+def get_channel_icon(message: MessageRow) -> str:
+    return CHANNEL_ICONS[message.channel]
+
+
+def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date) -> str:
+    """Describe the delivery status of a message in one line."""
+    state, changed_at = message.state, local(message.state_at)
+    day = format_day_and_month(message.sent_on or changed_at.date(), today)
+    if state in NEEDS_REVIEW_STATES:
+        return (
+            f"{format_failure_reason(message)} · {message.address}"
+            if message.channel is Channel.EMAIL
+            else format_failure_reason(message)
+        )
+    match state:
+        case MessageState.ACCEPTED:
+            return _("Delivered {at} to {address}", at=format_timestamp(changed_at, today), address=message.address)
+        case MessageState.LATER if message.next_at is not None:
+            retry_text = _("New attempt {at}", at=format_timestamp(local(message.next_at), today))
+            return f"{retry_text} · {_(message.trouble.label)}" if message.trouble is BounceReason.FULL else retry_text
+        case MessageState.POSTED if message.channel is Channel.REGISTERED:
+            return " · ".join((_("Registered letter posted on {day}", day=day), message.reply or _("number to note")))
+        case MessageState.POSTED:
+            return _("Letter posted on {day}", day=day)
+        case MessageState.HANDED:
+            return _("Handed over on {day}", day=day)
+        case MessageState.PRINTED if has_outdated_address(message):
+            return _(
+                "Letter to post, to an address that has changed: {address}", address=_format_current_address(message)
+            )
+        case MessageState.PRINTED:
+            return _("Registered letter to post") if message.channel is Channel.REGISTERED else _("Letter to post")
+        case MessageState.WITHDRAWN:
+            return _(
+                StaleReason(message.reply).label
+                if message.reply in tuple(StaleReason)
+                else N_("Taken back before it left")
+            )
+    return _(state.label)
+
+
+def format_corrected_address(message: MessageRow) -> str:
+    """Format the new address of the recipient of a failed message; empty if there is none yet."""
+    if not message.is_ready or message.present_address in ("", message.address):
+        return ""
+    return _("New address: {address}", address=_format_current_address(message))
+
+
+def has_outdated_address(message: MessageRow) -> bool:
+    """Return whether the recipient of an unposted letter changed street or town after printing."""
+    is_unposted = message.state is MessageState.PRINTED and message.channel.is_posted and bool(message.present_address)
+    return is_unposted and message.present_address.splitlines()[-2:] != message.address.splitlines()[-2:]
+
+
+def _format_current_address(message: MessageRow) -> str:
+    return ", ".join(message.present_address.splitlines()[-2:])
+
+
+def format_failure_reason(message: MessageRow) -> str:
+    """Explain why a message has to be sent again."""
+    if message.state is MessageState.RETURNED:
+        return _("Letter returned: {reason}", reason=format_return_reason(message.return_reason))
+    if message.state is MessageState.UNCERTAIN:
+        return _("The line was cut while it left") if message.attempts else _("May have left since the backup")
+    text = _(message.trouble.label) if message.trouble is not None else _(MessageState.REFUSED.label)
+    if message.attempts > 1:
+        return ngettext("{said}, {count} attempt", "{said}, {count} attempts", message.attempts, said=text)
+    return text
+
+
+def format_time_left(seconds: float) -> str:
+    """Format a remaining duration, e.g. « encore 3 min » or « moins d’une minute »."""
+    minutes = round(seconds / 60)
+    if not minutes:
+        return pgettext("mailing", "less than a minute left")
+    hours, rest = divmod(minutes, 60)
+    if hours:
+        return _("{time} left", time=f"{hours}{locale_formatting.NO_BREAK}h{locale_formatting.NO_BREAK}{rest:02d}")
+    return _("{time} left", time=f"{minutes}{locale_formatting.NO_BREAK}min")

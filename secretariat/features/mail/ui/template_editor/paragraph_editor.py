@@ -1,0 +1,424 @@
+"""Edit one template paragraph as rendered text; each character records its conditional passage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import ceil
+from typing import Any
+
+from PySide6.QtCore import QMimeData, QPointF, Qt, Signal
+from PySide6.QtGui import (
+    QFocusEvent,
+    QKeyEvent,
+    QMouseEvent,
+    QResizeEvent,
+    QTextBlockFormat,
+    QTextCharFormat,
+    QTextCursor,
+)
+from PySide6.QtWidgets import QFrame, QSizePolicy, QTextEdit, QWidget
+
+from secretariat.features.mail.text.template_parser import (
+    TemplateConditionalNode,
+    TemplateFieldNode,
+    TemplateNode,
+    TemplateTextNode,
+    evaluate_condition,
+    parse_template,
+    unparse_template,
+)
+from secretariat.features.mail.ui.template_editor.merge_field_tiles import (
+    CHOICE,
+    NAME,
+    OBJECT_CHAR,
+    PASSAGE_PATH,
+    RAW,
+    STRONG,
+    TILE,
+    MergeFieldTileRenderer,
+    build_tile_format,
+    describe_tile,
+)
+from secretariat.ui import theme
+
+_ROOT = "0"
+_LINE_HEIGHT = 130  # per cent
+_SPLIT_MARK = "\x1e"
+_TEMPLATE_MIME_TYPE = "application/x-secretariat-letter"
+# Template syntax cannot be typed: the second character of these pairs is ignored.
+_SYNTAX_TOKENS = ("{{", "{%", "{#", "**")
+
+
+class ParagraphEditor(QTextEdit):
+    """Edit one template paragraph, with merge fields drawn as tiles.
+
+    Attributes:
+        typed: Emitted after each change.
+        split_requested: Emitted on Enter, with the source before and after the cursor.
+        join_requested: Emitted on Backspace at the start.
+        cursor_exited: Emitted when the cursor moves out at the top (-1) or bottom (1).
+        case_requested: Emitted with the position clicked in a conditional passage.
+        tile_requested: Emitted with the name of the clicked field.
+    """
+
+    typed = Signal()
+    split_requested = Signal(str, str)
+    join_requested = Signal()
+    cursor_exited = Signal(int)
+    case_requested = Signal(int)
+    tile_requested = Signal(str)
+    slash_typed = Signal()
+    focused = Signal()
+
+    def __init__(self, parent: QWidget | None = None, *, is_framed: bool = False) -> None:
+        super().__init__(parent)
+        self._padding = 14 if is_framed else 2
+        self._nodes: tuple[TemplateNode, ...] = ()
+        self._trailing_spaces: dict[str, str] = {}
+        self._values: Mapping[str, Any] = {}
+        self._is_faint = False
+        self._initial_signature = self._hint = ""
+        self._tiles = MergeFieldTileRenderer(self)
+        self.document().documentLayout().registerHandler(TILE, self._tiles)
+        self.document().setDocumentMargin(0)
+        self.setUndoRedoEnabled(False)  # the template editor keeps one undo history for all paragraphs
+        self.setAcceptRichText(False)
+        self.setTabChangesFocus(True)
+        self.setFrameShape(QFrame.Shape.NoFrame)
+        self.setProperty("bare", not is_framed)
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.document().documentLayout().documentSizeChanged.connect(self._fit_height)
+        self.textChanged.connect(self._on_text_changed)
+        theme.current().changed.connect(self._restyle)
+
+    # Conversion between template source and displayed text
+
+    def show_nodes(
+        self, nodes: Sequence[TemplateNode], values: Mapping[str, Any], *, faint: bool = False, is_hint: bool = False
+    ) -> None:
+        """Show template nodes as rendered with these merge values; a hint disappears on typing."""
+        self._nodes, self._values, self._is_faint = tuple(nodes), values, faint or is_hint
+        self._trailing_spaces.clear()
+        self.blockSignals(True)
+        self.clear()
+        cursor = QTextCursor(self.document())
+        block = QTextBlockFormat()
+        block.setLineHeight(_LINE_HEIGHT, int(QTextBlockFormat.LineHeightTypes.ProportionalHeight.value))
+        cursor.setBlockFormat(block)
+        self._insert_nodes(cursor, self._nodes, _ROOT, strong=False)
+        self.setTextCursor(QTextCursor(self.document()))
+        self.blockSignals(False)
+        self._initial_signature = self._compute_signature()
+        self._hint = self.toPlainText() if is_hint else ""
+        self._fit_height()
+
+    def is_hint(self) -> bool:
+        """Return whether the paragraph still shows its hint text."""
+        return bool(self._hint) and self.toPlainText() == self._hint
+
+    def source(self) -> str:
+        """Return the paragraph's template source, which is exactly the original if nothing was edited."""
+        if self._compute_signature() == self._initial_signature:
+            return "".join(map(_serialize_node, self._nodes))
+        return _SourceSerializer(list(self._iter_chars()), self._trailing_spaces).serialize(_ROOT, self._nodes)
+
+    def path_at(self, position: int) -> str:
+        """Return the path of the conditional passage at a position, such as ``0/2.1``; ``0`` is the root."""
+        cursor = QTextCursor(self.document())
+        cursor.setPosition(min(position + 1, self.document().characterCount() - 1))
+        return str(cursor.charFormat().property(PASSAGE_PATH) or _ROOT)
+
+    def is_conditional_at(self, position: int) -> bool:
+        """Return whether the character after a position is in a conditional passage."""
+        return self.path_at(position) != _ROOT
+
+    def field_name_at(self, position: int) -> str:
+        """Return the name of the merge field after a position, or an empty string."""
+        chars = list(self._iter_chars())
+        raw = str(chars[position][1].property(RAW) or "") if 0 <= position < len(chars) else ""
+        return TemplateFieldNode(raw).name if raw.startswith("{{") else ""
+
+    def insert_field(self, name: str) -> None:
+        """Insert a merge field at the cursor."""
+        cursor = self.textCursor()
+        cursor.removeSelectedText()
+        char_format = cursor.charFormat()
+        plain = self._build_format(
+            str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
+        )
+        part = TemplateFieldNode("{{ " + name + " }}")
+        cursor.insertText(OBJECT_CHAR, build_tile_format(plain, part.raw, *describe_tile(part, self._values)))
+        self.setTextCursor(cursor)
+
+    def _compute_signature(self) -> str:
+        return "\x00".join(
+            f"{char}{int(bool(char_format.property(STRONG)))}" for char, char_format in self._iter_chars()
+        )
+
+    def _iter_chars(self) -> Iterator[tuple[str, QTextCharFormat]]:
+        iterator = self.document().begin().begin()
+        while not iterator.atEnd():
+            fragment = iterator.fragment()
+            char_format = fragment.charFormat()
+            for char in fragment.text():
+                yield char, char_format
+            iterator += 1
+
+    def _build_format(self, path: str, *, strong: bool) -> QTextCharFormat:
+        look = theme.current()
+        char_format = QTextCharFormat()
+        char_format.setFont(look.font("bodyb" if strong else "body"))
+        char_format.setForeground(look.color("text3" if self._is_faint else "text"))
+        char_format.setProperty(PASSAGE_PATH, path)
+        char_format.setProperty(STRONG, strong)
+        if path != _ROOT:  # conditional passages are underlined, and a click opens their cases
+            char_format.setUnderlineStyle(QTextCharFormat.UnderlineStyle.DotLine)
+            char_format.setUnderlineColor(look.color("border_strong"))
+        return char_format
+
+    def _restyle(self) -> None:
+        """Apply the colours and fonts of the current theme to the text."""
+        parts, iterator = [], self.document().begin().begin()
+        while not iterator.atEnd():
+            fragment = iterator.fragment()
+            parts.append((fragment.position(), fragment.length(), fragment.charFormat()))
+            iterator += 1
+        self.blockSignals(True)
+        cursor = QTextCursor(self.document())
+        for start, length, char_format in parts:
+            cursor.setPosition(start)
+            cursor.setPosition(start + length, QTextCursor.MoveMode.KeepAnchor)
+            cursor.mergeCharFormat(
+                self._build_format(
+                    str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
+                )
+            )
+        self.blockSignals(False)
+        self._fit_height()
+
+    def _insert_nodes(self, cursor: QTextCursor, nodes: Sequence[TemplateNode], path: str, *, strong: bool) -> bool:
+        """Insert the rendered nodes and return whether bold is still active at their end."""
+        for rank, node in enumerate(nodes):
+            if isinstance(node, TemplateTextNode):
+                text = node.text
+                if rank == len(nodes) - 1 and text.endswith("\n"):
+                    stripped = text.rstrip()
+                    self._trailing_spaces[path], text = text[len(stripped) :], stripped
+                for index, piece in enumerate(text.split("**")):
+                    strong = strong if not index else not strong
+                    if piece:
+                        cursor.insertText(piece.replace("\n", "\u2028"), self._build_format(path, strong=strong))
+            elif isinstance(node, TemplateConditionalNode):
+                shown_case = next(
+                    (n for n, case in enumerate(node.cases) if evaluate_condition(case.condition, self._values)), -1
+                )
+                if shown_case < 0 or not node.cases[shown_case].body:
+                    cursor.insertText(
+                        OBJECT_CHAR, build_tile_format(self._build_format(path, strong=strong), "", "", "", rank)
+                    )
+                else:
+                    inner = f"{path}/{rank}.{shown_case}"
+                    strong = self._insert_nodes(cursor, node.cases[shown_case].body, inner, strong=strong)
+            else:
+                plain = self._build_format(path, strong=strong)
+                cursor.insertText(OBJECT_CHAR, build_tile_format(plain, node.raw, *describe_tile(node, self._values)))
+        return strong
+
+    # Typing
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle the keys that split, join or leave the paragraph, toggle bold or open the « / » menu.
+
+        Block characters that would form template syntax.
+        """
+        key, cursor = event.key(), self.textCursor()
+        if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            self._split_at_cursor()
+        elif key == Qt.Key.Key_Backspace and cursor.atStart() and not cursor.hasSelection():
+            self.join_requested.emit()
+        elif key in (Qt.Key.Key_Up, Qt.Key.Key_Down) and not event.modifiers():
+            before = cursor.position()
+            super().keyPressEvent(event)
+            if self.textCursor().position() == before:
+                self.cursor_exited.emit(-1 if key == Qt.Key.Key_Up else 1)
+        elif key in (Qt.Key.Key_B, Qt.Key.Key_G) and event.modifiers() == Qt.KeyboardModifier.ControlModifier:
+            self.toggle_bold()  # « gras », in the French Word
+        elif event.text() and event.text().isprintable() and self._would_form_syntax(event.text()):
+            return
+        else:
+            super().keyPressEvent(event)
+            if event.text() == "/":
+                self.slash_typed.emit()
+
+    def createMimeDataFromSelection(self) -> QMimeData:
+        """Copy the selection as plain text, and as template source for pasting within the editor."""
+        data, cursor = QMimeData(), self.textCursor()
+        selection = list(self._iter_chars())[cursor.selectionStart() : cursor.selectionEnd()]
+        raws = [
+            char if char != OBJECT_CHAR else str(char_format.property(RAW) or "") for char, char_format in selection
+        ]
+        labels = [
+            char if char != OBJECT_CHAR else str(char_format.property(NAME) or "") for char, char_format in selection
+        ]
+        data.setText("".join(labels))
+        data.setData(_TEMPLATE_MIME_TYPE, "".join(raws).encode())
+        return data
+
+    def insertFromMimeData(self, data: QMimeData) -> None:
+        """Paste text on one line without template syntax; fields copied from the editor stay fields."""
+        is_ours = data.hasFormat(_TEMPLATE_MIME_TYPE)
+        text = bytes(data.data(_TEMPLATE_MIME_TYPE).data()).decode() if is_ours else data.text()
+        cursor = self.textCursor()
+        cursor.removeSelectedText()
+        char_format = cursor.charFormat()
+        plain = self._build_format(
+            str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
+        )
+        for part in parse_template(text) if is_ours else (TemplateTextNode(text),):
+            if isinstance(part, TemplateFieldNode):
+                cursor.insertText(OBJECT_CHAR, build_tile_format(plain, part.raw, *describe_tile(part, self._values)))
+            elif isinstance(part, TemplateTextNode):
+                cursor.insertText(_sanitize(part.text), plain)
+        self.setTextCursor(cursor)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Request the popup of the clicked conditional passage or merge field, or select the hint."""
+        super().mouseReleaseEvent(event)
+        if self.is_hint():
+            self.selectAll()
+        elif event.button() == Qt.MouseButton.LeftButton and not self.textCursor().hasSelection():
+            position = self._position_at(event.position())
+            if position >= 0 and self.is_conditional_at(position):
+                self.case_requested.emit(position)
+            elif name := self.field_name_at(position):
+                self.tile_requested.emit(name)
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select the hint text, if shown, and emit ``focused``."""
+        super().focusInEvent(event)
+        if self.is_hint():
+            self.selectAll()
+        self.focused.emit()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the height to the rewrapped text."""
+        super().resizeEvent(event)
+        self._fit_height()
+
+    def _position_at(self, point: QPointF) -> int:
+        """Return the position of the character at a point, or -1 outside the text."""
+        return self.document().documentLayout().hitTest(point, Qt.HitTestAccuracy.ExactHit)
+
+    def _would_form_syntax(self, text: str) -> bool:
+        cursor = self.textCursor()
+        position = cursor.selectionStart()
+        content = self.toPlainText()
+        return any(
+            code in content[max(0, position - 1) : position] + text + content[position : position + 1]
+            for code in _SYNTAX_TOKENS
+        )
+
+    def _split_at_cursor(self) -> None:
+        """Request a split at the cursor, unless the paragraph is empty or the cursor is inside a condition."""
+        if self.is_hint() or not self.toPlainText().strip():
+            return
+        cursor = self.textCursor()
+        cursor.removeSelectedText()
+        path = str(cursor.charFormat().property(PASSAGE_PATH) or _ROOT)
+        if path != _ROOT and not cursor.atEnd() and not cursor.atStart():
+            return
+        self.blockSignals(True)
+        cursor.insertText(_SPLIT_MARK, self._build_format(_ROOT, strong=False))
+        marked_source = self.source()
+        cursor.deletePreviousChar()
+        self.blockSignals(False)
+        before, _mark, after = marked_source.partition(_SPLIT_MARK)
+        self.split_requested.emit(before.rstrip(), after.lstrip())
+
+    def toggle_bold(self) -> None:
+        """Toggle bold for the selection, or for the text typed next."""
+        cursor = self.textCursor()
+        strong = not bool(cursor.charFormat().property(STRONG))
+        change = QTextCharFormat()
+        change.setFont(theme.current().font("bodyb" if strong else "body"))
+        change.setProperty(STRONG, strong)
+        self.mergeCurrentCharFormat(change)
+
+    def _on_text_changed(self) -> None:
+        if self._hint and not self.is_hint():
+            self._hint, self._is_faint = "", False
+            self._restyle()
+        self.typed.emit()
+
+    def _fit_height(self, *_size: object) -> None:
+        height = ceil(self.document().documentLayout().documentSize().height()) + self._padding
+        if height != self.height():
+            self.setFixedHeight(height)
+
+
+def _sanitize(text: str) -> str:
+    """Return external text on one line, with template syntax removed."""
+    cleaned = " ".join(text.split())
+    cleaned = f"{text[:1] if text[:1].isspace() else ''}{cleaned}{text[-1:] if cleaned and text[-1:].isspace() else ''}"
+    for code in _SYNTAX_TOKENS:
+        while code in cleaned:
+            cleaned = cleaned.replace(code, code[0])
+    return cleaned.replace("\n", " ")
+
+
+def _serialize_node(node: TemplateNode) -> str:
+    return unparse_template((node,))
+
+
+class _SourceSerializer:
+    """Convert edited characters to template source, putting conditional text into the displayed case."""
+
+    def __init__(self, chars: list[tuple[str, QTextCharFormat]], tails: Mapping[str, str]) -> None:
+        self._chars, self._trailing_spaces = chars, tails
+        self._position = 0
+
+    def serialize(self, path: str, nodes: Sequence[TemplateNode]) -> str:
+        return self._walk(path, nodes, strong=False)[0]
+
+    def _walk(self, path: str, nodes: Sequence[TemplateNode], *, strong: bool) -> tuple[str, bool]:
+        out = ""
+        while self._position < len(self._chars):
+            char, char_format = self._chars[self._position]
+            char_path, is_strong = str(char_format.property(PASSAGE_PATH) or _ROOT), bool(char_format.property(STRONG))
+            if char_path == path:
+                choice = char_format.property(CHOICE) if char == OBJECT_CHAR else None
+                if choice is not None and choice >= 0:
+                    if strong and not is_strong:
+                        out, strong = out + "**", False
+                    out += _serialize_node(nodes[choice])
+                else:
+                    if is_strong != strong:
+                        out, strong = out + "**", is_strong
+                    out += str(char_format.property(RAW) or "") if char == OBJECT_CHAR else _normalize_newline(char)
+                self._position += 1
+            elif char_path.startswith(path + "/"):
+                if strong and not is_strong:
+                    out, strong = out + "**", False
+                rank, active_index = map(int, char_path[len(path) + 1 :].split("/")[0].split("."))
+                passage = nodes[rank]
+                assert isinstance(passage, TemplateConditionalNode)
+                inner, strong = self._walk(
+                    f"{path}/{rank}.{active_index}", passage.cases[active_index].body, strong=strong
+                )
+                out += "".join(
+                    case.opening + (inner if index == active_index else "".join(map(_serialize_node, case.body)))
+                    for index, case in enumerate(passage.cases)
+                )
+                out += passage.closing
+            else:
+                break
+        is_next_strong = self._position < len(self._chars) and bool(self._chars[self._position][1].property(STRONG))
+        if strong and not is_next_strong:
+            out, strong = out + "**", False
+        return out + self._trailing_spaces.get(path, ""), strong
+
+
+def _normalize_newline(char: str) -> str:
+    return "\n" if char in "\u2028\u2029" else char

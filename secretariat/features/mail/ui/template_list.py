@@ -1,0 +1,143 @@
+"""List the letter templates, with the date of their last use and whether they were customised."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from PySide6.QtCore import QModelIndex
+
+from secretariat.application import Application
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.routes import EditTemplateRoute
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.template_types_and_examples import GROUPS
+from secretariat.features.mail.ui.composer.drafts import build_template_draft_key, build_typed_text_key
+from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import button, label, row, set_shown
+from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TemplateListRow:
+    """Describe one template; ``used_for`` names the feature that sends it."""
+
+    id: int
+    name: str
+    label: str
+    used_for: str
+    last_on: date | None
+    is_changed: bool
+
+
+class TemplateList(Panel):
+    """List the templates and open one, or a new copy of one, in the composer."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("window", margins=(16, 12, 16, 16), spacing=12)
+        self._context = context
+        self.model = RowTableModel(_build_columns(), search=lambda row: row.label)
+        self.table = RowTableView(self.model, name=_("Models"))
+        self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        self.table.activated_row.connect(lambda _row: self._open_template())
+        self.table.remove_requested.connect(lambda _rows: self._delete())
+        self.table.current_changed.connect(lambda _row: self._update_delete_button())
+        self.model.shown_changed.connect(self._update_delete_button)
+        is_read_only = context.opened.store.is_read_only
+        change = button(
+            _("See the text") if is_read_only else _("Change the text"), icon="edit", on=self._open_template
+        )
+        self.new = button(_("New model"), icon="plus", on=lambda: self._open_template(is_copy=True))
+        self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
+        self.delete = button(_("Delete this model"), "quiet", icon="trash", on=self._delete)
+        hint = label(_("One text serves the e-mail and the letter."), "muted")
+        self.add(row(hint, None, self.delete, self.new, change))
+        self.add((wrap_in_card(self.table), 1))
+        set_shown(self.new, not is_read_only)
+        self._update_delete_button()
+        self._live = LiveQuery(self, context, self._load_rows, self._show_rows)
+
+    def _show_rows(self, rows: tuple[TemplateListRow, ...]) -> None:
+        """Replace the rows and select the template that was just created, if any."""
+        previous_names = {template.name for template in self.model.rows}
+        self.model.replace(rows)
+        if previous_names and (
+            new := next((template for template in rows if template.name not in previous_names), None)
+        ):
+            self.table.select_id(new.id)
+
+    def _open_template(self, *, is_copy: bool = False) -> None:
+        """Open the selected template, or else the first one, in the composer."""
+        chosen = self.table.current_row() or next(iter(self.model.shown_rows()), None)
+        if chosen is not None:
+            self._context.go_to(EditTemplateRoute(chosen.name, is_copy))
+
+    def _get_deletable_name(self) -> str:
+        """Return the name of the selected template if it can be deleted, else an empty string."""
+        chosen = self.table.current_row()
+        name = str(chosen.name) if chosen is not None else ""
+        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) and not self._context.opened.store.is_read_only else ""
+
+    def _update_delete_button(self) -> None:
+        set_shown(self.delete, bool(self._get_deletable_name()))
+
+    def _delete(self) -> None:
+        """Delete the selected custom template. The deletion can be undone."""
+        app = self._context.opened
+        if name := self._get_deletable_name():
+            self._context.drafts.discard(build_typed_text_key(build_template_draft_key(name)))
+            self.table.clearSelection()  # A repeated key press must not delete a second template.
+            self.table.setCurrentIndex(QModelIndex())
+            act(
+                self._context,
+                lambda _progress: app.association.set_template(SetTemplate(name=name, body="")),
+                owner=self,
+            )
+
+    def _load_rows(self, app: Application) -> tuple[TemplateListRow, ...]:
+        last_sent_on = {
+            row.kind: self._context.to_local_time(row.created_at).date() for row in reversed(app.outbox.mailings())
+        }
+        changed = app.association.customised_template_names()
+        kinds = [(group, kind) for group, kinds in GROUPS.items() for kind in kinds]
+        kinds += [(kinds[-1][0], kind) for kind in list_custom_templates(changed)]
+        return tuple(
+            TemplateListRow(
+                id=index,
+                name=kind.name,
+                label=_(kind.label),
+                used_for=_(group),
+                last_on=last_sent_on.get(kind.name),
+                is_changed=kind.name in changed,
+            )
+            for index, (group, kind) in enumerate(kinds, start=1)
+        )
+
+
+def _build_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(key="label", title=lambda: _("Model"), width=300, stretch=1),
+        TableColumn(key="used_for", title=lambda: _("Used for"), width=160, kind="muted"),
+        TableColumn(
+            key="last_on",
+            title=lambda: _("Last sent"),
+            width=120,
+            kind="muted",
+            value=lambda row: row.last_on,
+            text=lambda row: format_short_date(row.last_on) if row.last_on else "",
+        ),
+        TableColumn(
+            key="is_changed",
+            title=lambda: _("Text"),
+            width=160,
+            kind="muted",
+            text=lambda row: _("Your own text") if row.is_changed else _("As delivered"),
+        ),
+    )

@@ -1,0 +1,1 @@
+"""Define the meeting commands of the command line."""

@@ -1,0 +1,228 @@
+"""Define the meeting commands: meetings list, show, planning, ics; convocations, attendance-sheet, minutes."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
+from secretariat.features.meetings.planning.text import (
+    format_deadline_name,
+    format_deadline_rule,
+    format_deadline_status,
+    format_late_warning,
+)
+from secretariat.features.meetings.rules import RollEntry
+
+
+class MinutesAlreadyStartedError(UserError):
+    """Raised when a generated draft would overwrite existing minutes."""
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``meetings`` subcommands and the commands that print meeting documents."""
+    meetings = add_command_group(commands, "meetings", _("meetings"))
+    add_command(meetings, "list", list_meetings, _("meetings to come, then past ones"), has_json=True)
+    show_parser = add_command(meetings, "show", show_meeting, _("one meeting, its agenda and its roll"), has_json=True)
+    show_parser.add_argument("reference", metavar="REF")
+
+    planning_help = _("what must be done by when before the meetings to come")
+    planning = add_command(meetings, "planning", show_planning, planning_help, has_json=True)
+    planning.add_argument("reference", metavar="REF", nargs="?", default="")
+    calendar = add_command(meetings, "ics", write_calendar, _("write a meeting and its deadlines for a calendar"))
+    calendar.add_argument("reference", metavar="REF")
+    calendar.add_argument("target", metavar="TARGET.ics")
+
+    convocations = add_command(commands, "convocations", print_convocations, _("print the convocations of a meeting"))
+    convocations.add_argument("--preview", action="store_true", help=_("print without recording them as issued"))
+    attendance_parser = add_command(
+        commands, "attendance-sheet", print_attendance_sheet, _("print the attendance sheet of a meeting")
+    )
+    minutes = add_command(commands, "minutes", print_minutes, _("print the minutes of a meeting"))
+    minutes.add_argument("--draft", action="store_true", help=_("write them first from what was recorded"))
+    for parser in (convocations, attendance_parser, minutes):
+        parser.add_argument("reference", metavar="REF")
+        parser.add_argument("target", metavar="TARGET.pdf")
+
+
+def list_meetings(context: CommandContext, arguments: Any) -> None:
+    """Print the upcoming meetings, then the past ones."""
+    rows = context.app.meetings.meetings()
+    zone = context.app.zone
+    if arguments.json:
+        echo_json(
+            [
+                {
+                    "reference": row.reference,
+                    "kind": str(row.kind),
+                    "title": row.title,
+                    "starts_at": _compute_start_time(row, zone),
+                    "status": str(row.state),
+                    "minutes_status": str(row.minutes_state),
+                }
+                for row in rows
+            ]
+        )
+        return
+    echo_table(
+        (_("Reference"), _("Date"), _("Hour"), _("Title"), _("State"), _("Minutes")),
+        [
+            (
+                row.reference,
+                format_short_date(row.held_on),
+                format_time(row.starts),
+                row.title,
+                _(row.state.label),
+                _(row.minutes_state.label),
+            )
+            for row in rows
+        ],
+    )
+
+
+def _compute_start_time(row: Any, zone: ZoneInfo) -> datetime:
+    return datetime.combine(row.held_on, row.starts, zone)
+
+
+def serialize_roll_entry(entry: RollEntry) -> dict[str, Any]:
+    """Convert an entry of the electoral roll to a dict for JSON output."""
+    return {
+        "number": entry.number,
+        "name": entry.name,
+        "may_vote": entry.may_vote,
+        "votes": entry.votes,
+        "reasons": [_(message, **values) for message, values in entry.reasons],
+    }
+
+
+def show_meeting(context: CommandContext, arguments: Any) -> None:
+    """Print a meeting with its agenda and electoral roll."""
+    meeting_id = context.app.meetings.find(arguments.reference)
+    detail, roll = context.app.meetings.detail_and_roll(meeting_id)
+    voters = [entry for entry in roll.entries if entry.may_vote]
+    if arguments.json:
+        echo_json(
+            {
+                "reference": detail.reference,
+                "kind": str(detail.kind),
+                "title": detail.title,
+                "starts_at": _compute_start_time(detail, context.app.zone),
+                "status": str(detail.state),
+                "minutes_status": str(detail.minutes_state),
+                "place": detail.place,
+                "latest_sending_on": detail.sending.last_on,
+                "agenda": [item.title for item in detail.agenda],
+                "roll": {
+                    "reference_on": roll.reference_on,
+                    "frozen_at": roll.frozen_at,
+                    "voters": len(voters),
+                    "quorum": roll.quorum.threshold,
+                    "lines": [serialize_roll_entry(entry) for entry in roll.entries],
+                },
+            }
+        )
+        return
+    echo(f"{detail.title} ({detail.reference})")
+    echo(f"{format_date_and_time(detail.held_on, detail.starts)}, {detail.place}")
+    echo(_("Latest sending date: {date}", date=format_long_date(detail.sending.last_on)))
+    for item in detail.agenda:
+        echo(f"{item.position:>3}. {item.title}")
+    echo(ngettext("{count} voter on the roll", "{count} voters on the roll", len(voters)))
+    for entry in roll.entries:
+        if not entry.may_vote:
+            reasons = ", ".join(_(message, **values) for message, values in entry.reasons)
+            echo(f"  {entry.number}  {entry.name}: {reasons}")
+
+
+def print_convocations(context: CommandContext, arguments: Any) -> None:
+    """Write a meeting's convocations as a PDF and, unless previewing, record them as issued."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    printed = context.app.print_convocations(
+        arguments.reference, target, record=not arguments.preview, progress=ConsoleProgress()
+    )
+    echo(ngettext("{count} convocation: {file}", "{count} convocations: {file}", printed.count, file=target))
+    for name, reason in printed.left_out:
+        echo_error(_("Not printed: {name} ({reason})", name=name, reason=reason))
+
+
+def print_attendance_sheet(context: CommandContext, arguments: Any) -> None:
+    """Write a meeting's attendance sheet as a PDF."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    pages = context.app.print_attendance_sheet(arguments.reference, target, progress=ConsoleProgress())
+    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
+
+
+def print_minutes(context: CommandContext, arguments: Any) -> None:
+    """Write a meeting's minutes as a PDF, generating their text first with ``--draft``."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    if arguments.draft:
+        _write_draft(context, context.app.meetings.find(arguments.reference))
+    pages = context.app.print_minutes(arguments.reference, target, progress=ConsoleProgress())
+    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
+
+
+def _write_draft(context: CommandContext, meeting_id: int) -> None:
+    """Generate the minutes from the meeting's records. Existing text is never replaced."""
+    minutes = context.app.meetings.minutes(meeting_id)
+    if minutes.body.strip():
+        raise MinutesAlreadyStartedError(
+            N_("The minutes of this meeting were begun already: print them without --draft.")
+        )
+    context.app.minutes.begin_minutes(meeting_id)
+    for message, values in context.app.minutes.missing_content(meeting_id):
+        echo_error(_("The minutes lack {what}.", what=_(message, **values)))
+
+
+def show_planning(context: CommandContext, arguments: Any) -> None:
+    """Print the preparation deadlines of one meeting, or of all upcoming meetings."""
+    planning = context.app.planning
+    plans = (
+        (planning.plan(context.app.meetings.find(arguments.reference)),) if arguments.reference else planning.plans()
+    )
+    if arguments.json:
+        echo_json(
+            [
+                {
+                    "reference": plan.reference,
+                    "title": plan.title,
+                    "held_on": plan.held_on,
+                    "deadlines": [
+                        {
+                            "step": str(deadline.step),
+                            "on": deadline.on,
+                            "standing": str(deadline.status),
+                            "days_left": deadline.days_left,
+                            "article": deadline.article,
+                            "advisory": deadline.is_advisory,
+                        }
+                        for deadline in plan.deadlines
+                    ],
+                }
+                for plan in plans
+            ]
+        )
+        return
+    for plan in plans:
+        echo(f"{plan.title} ({plan.reference})")
+        for deadline in plan.deadlines:
+            explanation = format_deadline_rule(deadline, plan.held_on)
+            echo(
+                f"  {format_short_date(deadline.on)}  {format_deadline_name(deadline)}, "
+                f"{format_deadline_status(deadline)}{f' ({explanation})' if explanation else ''}"
+            )
+            if warning := format_late_warning(deadline):
+                echo(f"              {warning}")
+    if not plans:
+        echo(_("No meeting is to come."))
+
+
+def write_calendar(context: CommandContext, arguments: Any) -> None:
+    """Export a meeting and its deadlines as an iCalendar file."""
+    target = check_document_path(arguments.target, ending=".ics")
+    count = context.app.planning.export_calendar(target, [context.app.meetings.find(arguments.reference)])
+    echo(ngettext("{count} event written: {file}", "{count} events written: {file}", count, file=target))

@@ -1,0 +1,182 @@
+"""Define the ``resolutions`` and ``elections`` commands: voting methods, results and paper ballots."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, check_document_path
+from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.features.meetings.cli.assembly_proxies_and_decisions import parse_resolution_numbers
+from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
+from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS
+from secretariat.features.meetings.voting.text.multi_option_vote_results import (
+    format_short_outcome,
+    format_voting_method,
+)
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``resolutions`` and ``elections`` subcommands."""
+    again_help = _("drop the votes that were counted")
+    actions = _add_meeting_group(commands, "resolutions", _("the resolutions of a meeting"))
+    add_command(actions, "list", list_resolutions, _("how each is voted, and its result"), has_json=True)
+    resolution_parser = add_command(actions, "way", set_resolution_method, _("choose the way of voting"))
+    resolution_parser.add_argument("number", type=int, metavar="N")
+    resolution_parser.add_argument(
+        "way", choices=[method.value for method in (VotingMethod.FOR_AGAINST, *MIN_PROPOSALS)]
+    )
+    resolution_parser.add_argument("--text", action="append", help=_("a version or a proposal; once for each"))
+    resolution_parser.add_argument("--mention", action="append", help=_("a mention, from the best; five times"))
+    resolution_parser.add_argument(
+        "--missing-is-null", action="store_true", help=_("a missing mention makes the ballot null")
+    )
+    resolution_parser.add_argument("--final-vote", action="store_true", help=_("vote also on the version retained"))
+    resolution_parser.add_argument("--again", action="store_true", help=again_help)
+    ballots_parser = add_command(actions, "ballots", print_resolution_ballots, _("print the ballots"))
+    ballots_parser.add_argument("--resolutions", default=(), type=parse_resolution_numbers, metavar="1,3")
+    ballots_parser.add_argument("target", metavar="TARGET.pdf")
+
+    actions = _add_meeting_group(commands, "elections", _("the elections of a meeting"))
+    add_command(actions, "list", list_elections, _("how each is voted, and its result"), has_json=True)
+    election_parser = add_command(actions, "way", set_election_method, _("choose the way of voting"))
+    election_parser.add_argument("number", type=int, metavar="N")
+    election_parser.add_argument("way", choices=[kind.value for kind in ElectionKind])
+    election_parser.add_argument("--again", action="store_true", help=again_help)
+    ballots_parser = add_command(actions, "ballots", print_election_ballots, _("print the ballots"))
+    ballots_parser.add_argument("number", type=int, metavar="N")
+    ballots_parser.add_argument("target", metavar="TARGET.pdf")
+
+
+def _add_meeting_group(commands: Any, name: str, help_text: str) -> Any:
+    parser = commands.add_parser(name, help=help_text)
+    parser.add_argument("reference", metavar="REF")
+    return parser.add_subparsers(dest="action", required=True)
+
+
+def _load_resolutions(context: CommandContext, arguments: Any) -> dict[int, ResolutionRow]:
+    rows = context.app.voting.resolutions(context.app.meetings.find(arguments.reference))
+    return {row.number: row for row in rows}
+
+
+def _load_elections(context: CommandContext, arguments: Any) -> dict[int, ElectionRow]:
+    return dict(enumerate(context.app.voting.elections(context.app.meetings.find(arguments.reference)), start=1))
+
+
+def _get_by_number(rows: dict[int, Any], number: int) -> Any:
+    if number not in rows:
+        raise UserError(N_("Nothing has the number {number} at this meeting: “list” gives the numbers."), number=number)
+    return rows[number]
+
+
+def list_resolutions(context: CommandContext, arguments: Any) -> None:
+    """Print a meeting's resolutions with their voting method and result."""
+    rows = _load_resolutions(context, arguments).values()
+    if arguments.json:
+        echo_json([_serialize_resolution(row) for row in rows])
+        return
+    echo_table(
+        (_("Number"), _("Title"), _("Way of voting"), _("Result")),
+        [
+            (
+                row.number,
+                row.title,
+                format_voting_method(row.stage),
+                format_short_outcome(row.stage, row.figures) if row.figures else _(row.state.label),
+            )
+            for row in rows
+        ],
+    )
+
+
+def _serialize_resolution(row: ResolutionRow) -> dict[str, Any]:
+    question, rounds = row.question, (*row.earlier, *filter(None, [row.figures]))
+    retained = [
+        vote_round.ranking.retained
+        for vote_round in rounds
+        if vote_round.ranking is not None and vote_round.ranking.retained
+    ]
+    return {
+        "number": row.number,
+        "title": row.title,
+        "state": row.state,
+        "way": question.way,
+        "proposals": {letter: question.get_proposal_text(letter) for letter in question.letters},
+        "mentions": question.mentions if question.way is VotingMethod.MENTIONS else (),
+        "rounds": [vote_round.tally.to_json() for vote_round in rounds],
+        "retained": retained[-1] if retained else None,
+    }
+
+
+def set_resolution_method(context: CommandContext, arguments: Any) -> None:
+    """Change a resolution's voting method. Proposals and grades that are not given are kept."""
+    row = _get_by_number(_load_resolutions(context, arguments), arguments.number)
+    question = replace(
+        row.question,
+        way=VotingMethod(arguments.way),
+        proposals=tuple(arguments.text or row.question.proposals),
+        mentions=tuple(arguments.mention or row.question.mentions),
+        missing_is_null=arguments.missing_is_null,
+        has_final_vote=arguments.final_vote,
+    )
+    context.app.voting.set_question(row.id, question, starts_again=arguments.again)
+    echo(_("Way of voting on resolution {number} changed", number=row.number))
+
+
+def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:
+    """Write the paper ballots for a meeting's resolutions as a PDF."""
+    target, meeting_id = (
+        check_document_path(arguments.target, ending=".pdf"),
+        context.app.meetings.find(arguments.reference),
+    )
+    pages = context.app.minutes.print_resolution_ballots(meeting_id, target, arguments.resolutions, ConsoleProgress())
+    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
+
+
+def list_elections(context: CommandContext, arguments: Any) -> None:
+    """Print a meeting's elections with their voting method and winners."""
+    rows = _load_elections(context, arguments).items()
+    elected = {
+        number: [candidate.name for candidate in row.candidates if keeps_seat(candidate)] for number, row in rows
+    }
+    if arguments.json:
+        echo_json(
+            [
+                {
+                    "number": number,
+                    "title": row.title,
+                    "way": row.kind,
+                    "seats": row.seats,
+                    "closed": row.is_closed,
+                    "elected": elected[number],
+                    "until": row.ends_on,
+                }
+                for number, row in rows
+            ]
+        )
+        return
+    echo_table(
+        (_("Number"), _("Title"), _("Way of voting"), _("Result")),
+        [(number, row.title, _(row.kind.label), ", ".join(elected[number])) for number, row in rows],
+    )
+
+
+def set_election_method(context: CommandContext, arguments: Any) -> None:
+    """Change an election's voting method."""
+    row = _get_by_number(_load_elections(context, arguments), arguments.number)
+    context.app.voting.set_election_kind(row.id, ElectionKind(arguments.way), starts_again=arguments.again)
+    echo(_("Way of voting in “{title}” changed", title=row.title))
+
+
+def print_election_ballots(context: CommandContext, arguments: Any) -> None:
+    """Write the paper ballots for an election as a PDF."""
+    target, row = (
+        check_document_path(arguments.target, ending=".pdf"),
+        _get_by_number(_load_elections(context, arguments), arguments.number),
+    )
+    pages = context.app.minutes.print_ballots(row.id, target, ConsoleProgress())
+    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))

@@ -1,0 +1,149 @@
+"""Define the validated commands of the meetings service."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+
+_MAX_DURATION = timedelta(hours=14)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveMeeting:
+    """Add a meeting, or change the one with ``meeting_id``. Times are local to the association.
+
+    Without ``body_id`` the committee for this kind of meeting is used, and created if needed. Without ``title`` the
+    default title is used.
+    """
+
+    kind: MeetingKind
+    held_on: date | None
+    starts: time | None
+    title: str = ""
+    ends: time | None = None
+    body_id: int | None = None
+    room: str = ""
+    street: str = ""
+    postcode: str = ""
+    city: str = ""
+    video_link: str = ""
+    video_opens: time | None = None
+    rank: int = 1
+    convened_by: str = ""
+    candidacy_text: str = ""
+    candidacies_due_on: date | None = None
+    proxies_due_on: date | None = None
+    proxies_due_at: time | None = None
+    roll_on: date | None = None
+    with_typical_agenda: bool = False
+    meeting_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.held_on is None:
+            check.add_error("held_on", N_("Give the day of the meeting."))
+        if self.starts is None:
+            check.add_error("starts", N_("Give the hour at which the meeting starts."))
+        elif self.held_on is not None and self.ends is not None:
+            length = compute_end_datetime(self.held_on, self.starts, self.ends) - datetime.combine(
+                self.held_on, self.starts
+            )
+            if length > _MAX_DURATION:
+                hours = round(length / timedelta(hours=1))
+                check.add_error("ends", N_("The meeting would last {hours} hours: check the two hours."), hours=hours)
+        if self.held_on is not None and self.proxies_due_on is not None and self.proxies_due_on > self.held_on:
+            check.add_error("proxies_due_on", N_("Proxies are returned before the meeting: choose an earlier day."))
+        if self.held_on is not None and self.candidacies_due_on is not None and self.candidacies_due_on > self.held_on:
+            check.add_error(
+                "candidacies_due_on",
+                N_("Candidacies close on the day of the meeting at the latest: choose an earlier day."),
+            )
+        if self.held_on is not None and self.roll_on is not None and self.roll_on > self.held_on:
+            check.add_error("roll_on", N_("The roll is drawn up before the meeting: choose an earlier day."))
+        if self.rank not in (1, 2):
+            check.add_error("rank", N_("A meeting is called once or a second time."))
+        check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveAgendaItem:
+    """Add an agenda item, or change the one with ``item_id``.
+
+    A new item goes before ``position`` (from 1), by default before the closing items. Its ``part`` defaults to the
+    ordinary part and its ``subject`` is inferred from the title. An existing item keeps its part and subject unless
+    they are given.
+    """
+
+    meeting_id: int
+    title: str
+    details: str = ""
+    presenter: str = ""
+    ballot: Ballot = Ballot.OPEN
+    majority: str = ""
+    part: AssemblyPart | None = None
+    subject: AgendaSubject | None = None
+    position: int | None = None
+    item_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        if not self.title.strip():
+            raise ValidationError({"title": UserError(N_("Give the item a title."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveDocument:
+    """Add a meeting document, or change the one with ``document_id``; ``content`` attaches its file."""
+
+    meeting_id: int
+    title: str
+    content: bytes | None = None
+    file_name: str = ""
+    media_type: str = "application/pdf"
+    document_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        if not self.title.strip():
+            raise ValidationError({"title": UserError(N_("Give the document a title."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordPresence:
+    """Record the attendance of a party or, without ``party_id``, of a guest known only by name."""
+
+    meeting_id: int
+    presence: AttendanceStatus
+    party_id: int | None = None
+    name: str = ""
+    organisation: str = ""
+    title: str = ""
+    represented_by: str = ""
+    attendance_id: int | None = None
+
+    def __post_init__(self) -> None:
+        if self.party_id is None and not self.name.strip():
+            raise ValidationError({"name": UserError(N_("Give the name of the person who attended."))})
+        if self.presence is AttendanceStatus.REPRESENTED and not self.represented_by.strip():
+            raise ValidationError({"represented_by": UserError(N_("Say who represents this member."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveMinutes:
+    """Save the Markdown text of the minutes as typed; ``version`` is None for new minutes."""
+
+    meeting_id: int
+    body: str
+    chaired_by: str = ""
+    secretary: str = ""
+    version: int | None = None

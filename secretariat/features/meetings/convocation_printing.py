@@ -1,0 +1,72 @@
+"""Print the convocations of a meeting identified by its reference."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.service import MeetingsService
+from secretariat.features.members.rules import Channel
+
+if TYPE_CHECKING:
+    from secretariat.application.facade import Application
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PrintedConvocations:
+    """Hold the number of letters printed and the ``(name, reason)`` of each skipped recipient."""
+
+    count: int
+    left_out: tuple[tuple[str, str], ...]
+
+
+class NoAssemblyError(NotFoundError):
+    """Raised when no general assembly is left to convene."""
+
+
+def next_assembly_reference(meetings: MeetingsService) -> str:
+    """Return the reference of the next general assembly that is not convened yet.
+
+    Raises ``NoAssemblyError`` if there is none.
+    """
+    for row in meetings.meetings():
+        if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
+            return row.reference
+    raise NoAssemblyError(N_("No assembly is left to convene: create one first."))
+
+
+def print_convocations(
+    app: Application, reference: str, target: Path, *, record: bool, progress: Progress
+) -> PrintedConvocations:
+    """Write one PDF with the convocations of all members who have a usable address.
+
+    With ``record``, includes only the members not convened yet, and records their letters in the outbox.
+    """
+    letters = app.meetings.convocation_letters(app.meetings.find(reference), with_candidates=False)
+    recipients = [
+        recipient
+        for recipient in letters.addressees
+        if recipient.exclusion_reason is None or (recipient.may_be_included and not record)
+    ]
+    if record:
+        channels = {
+            recipient.party_id: (recipient.channel if recipient.channel.is_posted else Channel.PAPER,)
+            for recipient in recipients
+        }
+        app.queue_mailing(letters, channels, enclosures=(), letters_to=target, held_s=0, progress=progress)
+    else:
+        letters.write_pages(target, recipients, (), progress)
+    left_out = {
+        recipient.name: recipient.exclusion_reason
+        for recipient in letters.addressees
+        if recipient.exclusion_reason is not None and recipient not in recipients
+    }
+    return PrintedConvocations(
+        count=len(recipients),
+        left_out=tuple((name, _(reason, **values)) for name, (reason, values) in left_out.items()),
+    )

@@ -1,0 +1,1 @@
+"""Create the meetings of the demonstration."""

@@ -1,0 +1,200 @@
+"""Create the demo meetings: the last assembly and four board meetings in full, older ones briefly, and upcoming
+ones.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, time, timedelta
+from random import Random
+from typing import Any
+
+from secretariat.core.date_parsing_and_holidays import next_working_day
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.event_and_assembly_dates import (
+    compute_next_assembly_date,
+    compute_past_assembly_date,
+    compute_report_year,
+    find_next_thursday,
+)
+from secretariat.demo.placeholder_pdf import build_placeholder_pdf
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.demo import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
+from secretariat.features.meetings.demo.simulation import (
+    LiveMeetingSimulator,
+    prepare_next_assembly,
+    record_older_board_meeting,
+    simulate_assembly,
+    simulate_board_meeting,
+    simulate_older_assembly,
+)
+from secretariat.features.reports.queries.draft_and_frozen_reports import load_report_versions
+from secretariat.features.volunteering.demo import record_attendance_hours
+
+_MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
+_BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
+
+
+def create_demo_meetings(
+    services: Any,
+    random: Random,
+    profile: DemoProfile,
+    address: Mapping[str, Any],
+    today: date,
+    board: DemoBoard,
+    *,
+    active_count: int,
+    is_full_demo: bool,
+) -> None:
+    """Create the past meetings with their minutes, then the upcoming ones.
+
+    Older meetings are created only if ``is_full_demo``.
+    """
+    report_year = compute_report_year(today)
+    held_on, coming_on = compute_past_assembly_date(profile, today, report_year), compute_next_assembly_date(today)
+    create_demo_mandates(services, board, held_on, coming_on)
+    latest = compute_board_dates(profile, today)
+    earlier = _list_quarterly_dates(profile, report_year - 1, latest[0]) if is_full_demo else []
+    if is_full_demo:
+        day = compute_past_assembly_date(profile, today, report_year - 1)
+        former = replace(_build_assembly(board, address, day, "", 1), with_typical_agenda=False)
+        simulate_older_assembly(_create_meeting(services, former), random, board)
+    _record_boards(services, random, board, address, [day for day in earlier if day < held_on])
+    record_attendance_hours(services, range(today.year - 2, report_year))  # before the assembly freezes their year
+    president = board.people[0].name
+    rank = 1 if active_count <= _MAX_MEMBERS_FOR_QUORUM else 2
+    past = _create_meeting(services, _build_assembly(board, address, held_on, president, rank))
+    for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
+        services.meetings.save_document(
+            SaveDocument(
+                meeting_id=past.meeting_id,
+                title=title,
+                content=build_placeholder_pdf(services, title),
+                file_name=f"{title}.pdf",
+            )
+        )
+    simulate_assembly(past, random, board, held_on - timedelta(days=22))
+    with services.store.write("") as unit:  # backdate the report's freeze to the evening of the vote
+        for version in load_report_versions(unit.session, held_on.year - 1):
+            version.frozen_at = past.time_at(19, 0)
+    appoint_bureau_and_co_opt(services, board, today, held_on)
+    _record_boards(services, random, board, address, [day for day in earlier if day > held_on])
+    _hold_boards(services, random, board, address, latest, past.meeting_id)
+    coming = services.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
+    # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
+    formalities = services.meetings.detail(coming).agenda[-2]
+    services.meetings.remove_agenda_item(formalities.id)
+    for title in ("Rapport moral", "Rapport d’activité", "Comptes"):
+        services.meetings.save_document(SaveDocument(meeting_id=coming, title=title))
+    prepare_next_assembly(services, board, coming, today)
+    next_board = _find_board_date(profile, today + timedelta(days=24))
+    services.meetings.save_meeting(_build_board_meeting(board, address, next_board))
+    services.meetings.save_meeting(
+        SaveMeeting(
+            kind=MeetingKind.BUREAU,
+            held_on=next_working_day(today + timedelta(days=12), profile.territory.value),
+            starts=time(12),
+            ends=time(13),
+            body_id=board.committees[CommitteeKind.BUREAU],
+            room="Siège",
+            with_typical_agenda=True,
+            **address,
+        )
+    )
+
+
+def compute_board_dates(profile: DemoProfile, today: date) -> list[date]:
+    """Return the dates of the latest board meetings, oldest first."""
+    return [
+        _find_board_date(profile, today - timedelta(days=21 + 49 * back))
+        for back in reversed(range(_BOARD_MEETING_COUNT))
+    ]
+
+
+def _create_meeting(services: Any, meeting: SaveMeeting) -> LiveMeetingSimulator:
+    assert meeting.held_on is not None
+    meeting_id = services.meetings.save_meeting(meeting)
+    return LiveMeetingSimulator(services=services, meeting_id=meeting_id, held_on=meeting.held_on, zone=services.zone)
+
+
+def _find_board_date(profile: DemoProfile, near: date) -> date:
+    """Return the board's Tuesday near a date, or the next working day if that is a holiday."""
+    return next_working_day(find_next_thursday(near) - timedelta(days=2), profile.territory.value)
+
+
+def _list_quarterly_dates(profile: DemoProfile, since: int, before: date) -> list[date]:
+    months = (date(year, month, 6) for year in range(since, before.year + 1) for month in (2, 4, 9, 12))
+    return [_find_board_date(profile, day) for day in months if day < before - timedelta(days=21)]
+
+
+def _record_boards(
+    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
+) -> None:
+    for day in days:
+        record_older_board_meeting(
+            _create_meeting(services, replace(_build_board_meeting(board, address, day), with_typical_agenda=False)),
+            random,
+            board,
+        )
+
+
+def _hold_boards(
+    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date], assembly_id: int
+) -> None:
+    """Simulate four board meetings, seven weeks apart.
+
+    Each approves the previous minutes; the first approves those of the assembly.
+    """
+    previous_id = assembly_id
+    for rank, day in enumerate(days):
+        services.minute_book.sign(previous_id, services.meetings.detail(previous_id).held_on + timedelta(days=7))
+        meeting = _create_meeting(services, _build_board_meeting(board, address, day))
+        meeting_id = meeting.meeting_id
+        simulate_board_meeting(meeting, random, board, rank)
+        if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
+            services.minute_book.approve(previous_id, meeting_id)
+        if rank <= _LAST_SEALED_RANK:
+            services.minute_book.seal(previous_id)
+        previous_id = meeting_id
+        if rank == 1:
+            first = services.decisions.decisions(open_only=True)[-1]
+            services.decisions.close(first.id, "Convention signée.", on=day)
+
+
+def _build_assembly(
+    board: DemoBoard, address: Mapping[str, Any], held_on: date, president: str, rank: int
+) -> SaveMeeting:
+    return SaveMeeting(
+        kind=MeetingKind.ORDINARY,
+        held_on=held_on,
+        starts=time(18, 30),
+        ends=time(20, 30),
+        body_id=board.committees[CommitteeKind.ASSEMBLY],
+        rank=rank,
+        room="Amphi Cassin",
+        video_link=f"https://visio.example/ag{held_on.year}",
+        video_opens=time(18),
+        convened_by=president,
+        candidacy_text="Cinq sièges sont à pourvoir pour trois ans. Les candidatures sont reçues au siège ou par "
+        "e-mail jusqu’à la veille de l’assemblée. Un bulletin portant plus de cinq noms est nul.",
+        proxies_due_on=held_on - timedelta(days=2),
+        proxies_due_at=time(12),
+        with_typical_agenda=True,
+        **address,
+    )
+
+
+def _build_board_meeting(board: DemoBoard, address: Mapping[str, Any], held_on: date) -> SaveMeeting:
+    return SaveMeeting(
+        kind=MeetingKind.BOARD,
+        held_on=held_on,
+        starts=time(12),
+        ends=time(14),
+        body_id=board.id,
+        room="Siège",
+        with_typical_agenda=True,
+        **address,
+    )

@@ -1,0 +1,342 @@
+"""Simulate the demo meetings: check-ins, proxies, votes, an election and minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from random import Random
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS, DemoBoard
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.decisions.rules import DecisionHorizon
+from secretariat.features.meetings.demo.texts import (
+    ASSEMBLY_NOTES,
+    BOARD_NOTES,
+    DECISIONS,
+    FORMER_AGENDA,
+    QUARTERLY_TOPICS,
+    SHORT_MINUTES,
+)
+from secretariat.features.meetings.live_meeting.commands import (
+    MeetingCheckIn,
+    MeetingCheckOut,
+    OpenLiveMeeting,
+    TakeNote,
+)
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    get_standard_resolution_text,
+    guess_subject,
+)
+from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.rules import Channel
+from secretariat.features.objectives.demo import OBJECTIVES_NOTE
+
+SECRETARY = "Camille Morel"
+_ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LiveMeetingSimulator:
+    """Run one demo meeting, with times in the association's time zone."""
+
+    services: Any
+    meeting_id: int
+    held_on: date
+    zone: ZoneInfo
+
+    def time_at(self, hour: int, minute: int) -> datetime:
+        """Return the aware datetime of this time on the meeting's date."""
+        return datetime.combine(self.held_on, time(hour, minute), tzinfo=self.zone)
+
+    def check_in(
+        self, party_ids: Sequence[int], first: datetime, mode: ParticipationMode = ParticipationMode.ROOM
+    ) -> None:
+        """Check the parties in, three per minute from ``first``."""
+        arrivals = [
+            MeetingCheckIn(
+                meeting_id=self.meeting_id, party_id=party_id, mode=mode, at=first + timedelta(minutes=rank // 3)
+            )
+            for rank, party_id in enumerate(party_ids)
+        ]
+        self.services.live_meeting.check_in_all(self.meeting_id, arrivals)
+
+    def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0, votes: int = 0) -> int:
+        """Record a show of hands and return the number of votes present.
+
+        All votes are in favour except ``against`` and ``abstentions``, each capped at a quarter. With ``votes`` 0, the
+        votes present are counted.
+        """
+        voting = self.services.voting
+        voting.open_vote(resolution_id, at)
+        votes = votes or voting.vote_detail(resolution_id).votes_present
+        against, abstentions = min(against, votes // 4), min(abstentions, votes // 4)
+        tally = VoteTally(for_count=votes - against - abstentions, against_count=against, abstention_count=abstentions)
+        voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=tally),)))
+        voting.proclaim(resolution_id, at + timedelta(minutes=1))
+        return votes
+
+    def write_minutes(self, chaired_by: str) -> None:
+        """Generate the minutes: save an empty text, which recording the convocation details then fills in."""
+        self.services.meetings.save_minutes(
+            SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
+        )
+        sent_on = self.services.meetings.detail(self.meeting_id).convened_on
+        self.services.minutes.record_external_convocation(
+            RecordExternalConvocation(meeting_id=self.meeting_id, sent_on=sent_on, channel=Channel.EMAIL)
+        )
+
+
+def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, convened_on: date) -> None:
+    """Simulate an assembly: about sixty check-ins, proxies, departures, resolutions and a two-round election."""
+    services, meeting_id = meeting.services, meeting.meeting_id
+    chair = board.people[0]
+    election_id, candidates = _prepare_election(meeting, board, convened_on)
+    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
+    services.meetings.convene(meeting_id, on=convened_on)
+    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+    random.shuffle(voters)
+    if chair.organisation_id in voters:
+        voters.remove(chair.organisation_id)
+        voters.insert(0, chair.organisation_id)
+    in_room_ids, remote_count = voters[: min(_ROOM, len(voters) // 2)], min(_REMOTE, len(voters) // 10)
+    remote_ids, rest = (
+        voters[len(in_room_ids) : len(in_room_ids) + remote_count],
+        voters[len(in_room_ids) + remote_count :],
+    )
+    givers = rest[: min(_PROXIES, len(rest) // 3)]
+    for rank, giver in enumerate(givers):
+        services.proxies.record(
+            RecordProxy(
+                meeting_id=meeting_id,
+                giver_id=giver,
+                holder_id=in_room_ids[rank // 2],
+                dated_on=meeting.held_on - timedelta(days=6 + rank % 4),
+                received_at=meeting.time_at(10, 3 * rank) - timedelta(days=4),
+            )
+        )
+    excused = rest[len(givers) : len(givers) + _EXCUSED]
+    if excused:
+        services.meetings.record_presences(
+            tuple(excused), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
+        )
+    meeting.check_in(remote_ids, meeting.time_at(18, 12), ParticipationMode.REMOTE)
+    late = in_room_ids[-2:]
+    meeting.check_in(in_room_ids[:-2], meeting.time_at(18, 14))
+    services.live_meeting.open_meeting(
+        OpenLiveMeeting(
+            meeting_id=meeting_id,
+            chair_id=in_room_ids[0] if in_room_ids[0] == chair.organisation_id else None,
+            chaired_by=chair.name,
+            secretary=SECRETARY,
+            tellers=f"{board.people[1].name}, {board.people[4].name}",
+            at=meeting.time_at(18, 35),
+        )
+    )
+    for text in (*ASSEMBLY_NOTES, OBJECTIVES_NOTE):
+        services.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=text))
+    meeting.check_in(late, meeting.time_at(18, 44))
+    dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
+    votes = 0
+    for rank, resolution_id in enumerate(resolutions):
+        against, abstentions = dissent[rank % len(dissent)]
+        at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
+        votes = meeting.vote(resolution_id, at, against, abstentions, votes)
+        if rank in (2, 4):
+            hour, votes = at + timedelta(minutes=4), 0
+            leaver, holder = in_room_ids[-3 - rank], in_room_ids[-4 - rank] if rank == 4 else None
+            services.live_meeting.check_out(
+                MeetingCheckOut(meeting_id=meeting_id, party_id=leaver, holder_id=holder, at=hour)
+            )
+    _simulate_election(meeting, election_id, candidates, meeting.time_at(19, 58))
+    services.live_meeting.check_out(
+        MeetingCheckOut(meeting_id=meeting_id, party_id=remote_ids[-1], at=meeting.time_at(20, 16))
+    )
+    services.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 24))
+    meeting.write_minutes(chair.name)
+
+
+def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, rank: int) -> None:
+    """Simulate a board meeting with a few absences, a proxy, votes and two decisions to follow up."""
+    services, meeting_id = meeting.services, meeting.meeting_id
+    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
+    services.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
+    member_ids = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
+    chair_id = board.people[0].person_id
+    absent = random.sample([member_id for member_id in member_ids if member_id != chair_id], k=5)
+    present = [member_id for member_id in member_ids if member_id not in absent]
+    services.proxies.record(
+        RecordProxy(
+            meeting_id=meeting_id,
+            giver_id=absent[0],
+            holder_id=present[-1],
+            dated_on=meeting.held_on - timedelta(days=1),
+            received_at=meeting.time_at(9, 30) - timedelta(days=1),
+        )
+    )
+    services.meetings.record_presences(
+        (absent[1],), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
+    )
+    meeting.check_in(present, meeting.time_at(11, 52))
+    services.live_meeting.open_meeting(
+        OpenLiveMeeting(
+            meeting_id=meeting_id,
+            chair_id=chair_id,
+            chaired_by=board.people[0].name,
+            secretary=SECRETARY,
+            at=meeting.time_at(12, 4),
+        )
+    )
+    services.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=BOARD_NOTES[rank % len(BOARD_NOTES)]))
+    for position, resolution_id in enumerate(resolutions):
+        meeting.vote(
+            resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
+        )
+    for position, (text, days, horizon) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
+        services.decisions.save_decision(
+            SaveDecision(
+                meeting_id=meeting_id,
+                text=text,
+                person_id=board.people[(rank * 3 + position) % len(board.people)].person_id,
+                due_on=meeting.held_on + timedelta(days=days),
+                horizon=DecisionHorizon(horizon),
+            )
+        )
+    services.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))
+    meeting.write_minutes(board.people[0].name)
+
+
+def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
+    """Simulate a short assembly with just over a third of the voters and a few resolutions."""
+    services, meeting_id, chair = meeting.services, meeting.meeting_id, board.people[0].name
+    for title in FORMER_AGENDA:
+        text = get_standard_resolution_text(guess_subject(title), MeetingKind.ORDINARY)
+        services.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
+    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
+    services.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=22))
+    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+    meeting.check_in(random.sample(voters, k=len(voters) * 3 // 8), meeting.time_at(18, 10))
+    services.live_meeting.open_meeting(
+        OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair, secretary=SECRETARY, at=meeting.time_at(18, 35))
+    )
+    votes = 0
+    for rank, resolution_id in enumerate(resolutions):
+        votes = meeting.vote(resolution_id, meeting.time_at(19, 15 * rank), abstentions=rank, votes=votes)
+    services.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
+    meeting.write_minutes(chair)
+    _sign_and_approve(meeting)
+
+
+def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
+    """Record a board meeting's attendance and brief minutes, without any vote."""
+    meetings, meeting_id, chair = meeting.services.meetings, meeting.meeting_id, board.people[0]
+    meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
+    others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
+    meeting.check_in((chair.person_id, *random.sample(others, k=random.randint(9, 12))), meeting.time_at(11, 52))
+    meeting.services.live_meeting.open_meeting(
+        OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair.name, secretary=SECRETARY, at=meeting.time_at(12, 0))
+    )
+    meeting.services.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
+    text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
+    meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
+    _sign_and_approve(meeting)
+
+
+def _sign_and_approve(meeting: LiveMeetingSimulator) -> None:
+    """Sign and approve the minutes without sealing them, because they predate the minute book."""
+    meeting.services.minute_book.sign(meeting.meeting_id, meeting.held_on + timedelta(days=7))
+    meeting.services.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))
+
+
+def prepare_next_assembly(services: Any, board: DemoBoard, meeting_id: int, today: date) -> None:
+    """Add resolutions, the election of the outgoing third and the first proxies to the next assembly."""
+    detail = services.meetings.detail(meeting_id)
+    item = next((row.id for row in detail.agenda if row.ballot is Ballot.SECRET), None)
+    outgoing = board.get_lot_members(1)
+    election_id = services.voting.save_election(
+        SaveElection(
+            meeting_id=meeting_id,
+            body_id=board.id,
+            seats=len(outgoing),
+            title="Élection au conseil d’administration",
+            agenda_item_id=item,
+            lot=2,
+        )
+    )
+    for rank, person in enumerate((*outgoing[:3], *board.others[-4:])):
+        _add_candidate(services, election_id, person, today - timedelta(days=2 + rank))
+    services.voting.create_resolutions_from_agenda(meeting_id)
+    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+    for rank, giver in enumerate(voters[5:8]):
+        services.proxies.record(
+            RecordProxy(meeting_id=meeting_id, giver_id=giver, holder_id=voters[rank], dated_on=today)
+        )
+
+
+def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_on: date) -> tuple[int, list[int]]:
+    """Create the election of a third of the board, with two more candidates than seats.
+
+    Returns (election id, candidate ids).
+    """
+    services = meeting.services
+    agenda = services.meetings.detail(meeting.meeting_id).agenda
+    elected = board.get_lot_members(ELECTED_LOT)
+    election_id = services.voting.save_election(
+        SaveElection(
+            meeting_id=meeting.meeting_id,
+            body_id=board.id,
+            seats=len(elected),
+            title="Élection au conseil d’administration",
+            agenda_item_id=next((row.id for row in agenda if row.ballot is Ballot.SECRET), None),
+            lot=ELECTED_LOT + 1,
+            mandate_ends_on=date(meeting.held_on.year + TERM_YEARS, 6, 12),
+        )
+    )
+    people = (*elected, *board.others[-2:])
+    return election_id, [
+        _add_candidate(services, election_id, person, convened_on + timedelta(days=rank))
+        for rank, person in enumerate(people)
+    ]
+
+
+def _add_candidate(services: Any, election_id: int, person: Any, on: date) -> int:
+    candidate_id: int = services.voting.save_candidate(
+        SaveCandidate(
+            election_id=election_id,
+            person_id=person.person_id,
+            organisation_id=person.organisation_id,
+            received_on=on,
+            statement="Je souhaite faire avancer la mutualisation entre adhérents.",
+        )
+    )
+    return candidate_id
+
+
+def _simulate_election(meeting: LiveMeetingSimulator, election_id: int, candidates: list[int], at: datetime) -> None:
+    """Fill all seats but one in the first round, and the last one in the second, after a withdrawal."""
+    voting = meeting.services.voting
+    seats = len(candidates) - 2
+    ballots = meeting.services.live_meeting.snapshot(meeting.meeting_id).votes
+    expressed = ballots - 2
+    shares = [*(expressed * (88 - 5 * rank) // 100 for rank in range(seats - 1)), expressed * 44 // 100]
+    votes = dict(zip(candidates, (*shares, expressed * 31 // 100, expressed * 12 // 100), strict=True))
+    first = voting.open_round(election_id, at)
+    voting.record_round(RecordRound(round_id=first, ballot_count=ballots, blank_count=1, null_count=1, votes=votes))
+    voting.close_round(first, at + timedelta(minutes=8))
+    voting.withdraw_candidate(candidates[-1])
+    second = voting.open_round(election_id, at + timedelta(minutes=9))
+    votes = {candidates[-3]: expressed * 58 // 100, candidates[-2]: expressed * 39 // 100}
+    blank = ballots - sum(votes.values())
+    voting.record_round(RecordRound(round_id=second, ballot_count=ballots, blank_count=blank, votes=votes))
+    voting.close_round(second, at + timedelta(minutes=16))
+    voting.close_election(election_id)

@@ -1,0 +1,294 @@
+"""Provide the convocations, proxy forms and attachments of a meeting to the mail composer."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import cached_property
+from typing import Any, ClassVar, Self
+
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, Reason, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.core.progress import Progress
+from secretariat.features.association.rows import SignatoryRow
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
+from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
+from secretariat.features.mail.text.template_engine import render_subject
+from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.calendar_entry import build_meeting_calendar_event
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.pdf.convocation import (
+    build_convocation_letter,
+    build_convocation_pdfs,
+    write_convocations,
+)
+from secretariat.features.meetings.rows import ConvocationDraft, RecipientRow, group_by_envelope
+from secretariat.features.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
+from secretariat.features.meetings.text.letter_templates import CONVOCATION
+from secretariat.features.members.rules import Channel
+from secretariat.formats.icalendar_writer import build_calendar_bytes
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+from secretariat.pdf.letter_content import Letter, LetterLink
+
+_CONVOCATION_KEY, _CALENDAR_KEY = "convocation", "date"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConvocationLetters(Correspondence):
+    """Produce the convocation of each recipient; ``documents`` maps enclosure keys to attached files."""
+
+    letter_key: ClassVar[str] = _CONVOCATION_KEY
+
+    draft: ConvocationDraft
+    documents: Mapping[str, MailAttachment] = field(default_factory=dict)
+
+    def with_body(self, body: str) -> Self:
+        """Return a copy that uses ``body`` as the template of this kind of convocation."""
+        draft = replace(self.draft, templates={**self.draft.templates, self.kind: body})
+        updated = replace(self, body=body, draft=draft)
+        # Compile now, so that an invalid template is rejected at once.
+        updated._get_builder(by_email=True)
+        return updated
+
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        return self.draft.signatories
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        return replace(self, draft=replace(self.draft, signatories=signers))
+
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        """Return a label and a tone saying whether the convocation meets the notice period."""
+        days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days
+        if days <= 0:
+            return _("In time"), "ok"
+        if self.draft.meeting.sending.is_advised:
+            return _("Short notice"), "warn"
+        return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Label the addressee as a voter or non-voter for an assembly; return "" for other meetings."""
+        if self.draft.meeting.kind not in ASSEMBLIES:
+            return ""
+        return _("Voters") if self._rows[addressee.party_id].may_vote else _("Without a vote")
+
+    def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        return self._get_builder(by_email=False).build_values(self._rows[addressee.party_id])
+
+    def format_printed_subject(self, addressee: Addressee) -> str:
+        return self._get_builder(by_email=False).shared_content.title
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build one convocation; the e-mail version gets its own subject and any video link."""
+        letters, meeting = self._get_builder(by_email=by_email), self.draft.meeting
+        shared = letters.shared_content
+        letter = build_convocation_letter(shared, letters.build_letter(self._rows[addressee.party_id]))
+        if not by_email:
+            return letter
+        subject = render_subject(self.subject, letters.build_values(self._rows[addressee.party_id]))
+        link = (
+            (LetterLink(label=_("Join the meeting by video"), address=meeting.video_link),)
+            if meeting.video_link
+            else ()
+        )
+        opening, *others = letter.parts
+        if self.is_erratum:
+            subject = _("Corrected: {subject}", subject=subject)
+        sender_lines = (shared.letterhead.name, *shared.letterhead.address_lines)
+        return replace(letter, subject=subject, parts=(opening, *link, *others), sender_lines=sender_lines)
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the selected attachments: the personal convocation PDF, then the meeting's documents."""
+        personal_files: tuple[MailAttachment, ...] = ()
+        if _CONVOCATION_KEY in keys:
+            if addressee.party_id not in self._prerendered:
+                self.prerender_attachments((addressee,), keys)
+            label = next(enclosure.label for enclosure in self.enclosures if enclosure.key == _CONVOCATION_KEY)
+            name = safe_file_name(f"{label} - {addressee.name}")
+            personal_files = (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
+        return (*personal_files, *(file for key, file in self.documents.items() if key in keys))
+
+    def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the convocation PDFs in one batch, if ``keys`` selects the convocation."""
+        if _CONVOCATION_KEY in keys:
+            letters = self._get_builder(by_email=False)
+            recipients = [
+                letters.build_letter(self._rows[addressee.party_id], addressee.delivery_mention)
+                for addressee in addressees
+            ]
+            pages = build_convocation_pdfs(letters.shared_content, recipients)
+            self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
+
+    def write_pages(
+        self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
+    ) -> None:
+        """Write the convocations to one PDF, grouped in one envelope per organisation.
+
+        The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
+        receipts to sign (AG-9).
+        """
+        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
+
+        letters, on_recto = self._get_builder(by_email=False), self.draft.association.letters_on_recto
+        by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}
+        mentions = {addressee.party_id: addressee.delivery_mention for addressee in addressees}
+        rows = [row for row in self.draft.recipients if row.id in by_hand]
+        handed = [row for row in rows if by_hand[row.id]]
+        posted = [row for row in rows if not (by_hand[row.id] or mentions[row.id])]
+        # Each recipient signs for their own letter.
+        registered = [(row,) for row in rows if mentions[row.id]]
+        titles = {enclosure.key: enclosure.label for enclosure in self.enclosures}
+        files = {**self.documents, **{file.name: file for file in self.attached_files}}
+        attachments = [
+            (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
+        ]
+        recipients, attachments_per_letter = [], []
+        for rank, envelope in enumerate((*group_by_envelope(posted), *registered, *group_by_envelope(handed)), start=1):
+            count = len(envelope)
+            for position, row in enumerate(envelope, start=1):
+                note = (
+                    _("Envelope {rank}: letter {at} of {count}", rank=rank, at=position, count=count)
+                    if count > 1
+                    else ""
+                )
+                recipients.append(letters.build_letter(row, mentions[row.id], note))
+                attachments_per_letter.append(attachments if position == count else [])
+        if handed:
+            receipts = io.BytesIO()
+            write_attendance_sheet(receipts, letters.build_receipt_list(handed))
+            attachments_per_letter[-1] = [*attachments_per_letter[-1], (_("Receipts to sign"), receipts.getvalue())]
+        write_with_enclosures(
+            target,
+            lambda file, pages_of: write_convocations(
+                file, letters.shared_content, recipients, on_recto=on_recto, progress=progress, pages_of=pages_of
+            ),
+            attachments_per_letter,
+            on_recto=on_recto,
+        )
+
+    @cached_property
+    def _prerendered(self) -> dict[int, bytes]:
+        """Return the PDFs rendered in advance and not used yet, by party id."""
+        return {}
+
+    @cached_property
+    def _rows(self) -> Mapping[int, RecipientRow]:
+        return {row.id: row for row in self.draft.recipients}
+
+    @cached_property
+    def _builders(self) -> dict[bool, ConvocationBuilder]:
+        return {}
+
+    def _get_builder(self, *, by_email: bool) -> ConvocationBuilder:
+        if by_email not in self._builders:
+            options = ConvocationOptions(
+                joins_files=bool(self.documents), is_erratum=self.is_erratum, by_email=by_email
+            )
+            self._builders[by_email] = ConvocationBuilder(self.draft, options)
+        return self._builders[by_email]
+
+
+def build_convocation_letters(
+    draft: ConvocationDraft, subject: str, documents: Mapping[int, MailAttachment], *, is_erratum: bool, now: datetime
+) -> ConvocationLetters:
+    """Build the convocation mailing of a draft, or its corrected version if ``is_erratum``.
+
+    ``documents`` maps the ids of the meeting documents to their files.
+    """
+    meeting, association = draft.meeting, draft.association
+    to_meeting = _(TO_MEETING[meeting.kind])
+    entry = build_meeting_calendar_event(meeting, [item.title for item in meeting.agenda], association.card_key, now)
+    date_name = safe_file_name(f"{meeting.title}, {format_date(meeting.held_on)}")
+    date_file = MailAttachment(
+        name=f"{date_name}.ics",
+        content=build_calendar_bytes([entry], name=association.name),
+        media_type="text/calendar",
+    )
+    titles = {document.id: document.title for document in meeting.documents}
+    files = {f"document-{id_}": file for id_, file in documents.items()}
+    allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
+    return ConvocationLetters(
+        template=CONVOCATION,
+        subject=subject,
+        body=draft.templates[CONVOCATION.name],
+        title=_("Convene {to_meeting}", to_meeting=to_meeting)
+        if not is_erratum
+        else _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting),
+        called=" · ".join(
+            filter(None, (_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""))
+        ),
+        subtitle=_(
+            N_("{when} · sending advised by {last}")
+            if meeting.sending.is_advised
+            else N_("{when} · last day of sending: {last}"),
+            when=format_meeting_time(meeting.held_on, meeting.starts),
+            last=format_long_date(meeting.sending.last_on),
+        ),
+        about_table=Meeting.__tablename__,
+        about_id=meeting.id,
+        is_erratum=is_erratum,
+        stamp=draft.stamp,
+        addressees=tuple(
+            sorted(
+                (*(_build_addressee(row, is_erratum) for row in draft.recipients), *draft.departing),
+                key=_addressee_sort_key,
+            )
+        ),
+        enclosures=(
+            Enclosure(
+                key=_CONVOCATION_KEY, label=_("Convocation and proxy form") if allows_proxies else _("Convocation")
+            ),
+            *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
+            Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False),
+        ),
+        obstacle=_(
+            "The convocation lacks {what}. Complete it, then try again.", what=format_convocation_gaps(meeting.gaps)
+        )
+        if meeting.gaps
+        else "",
+        remedy=_find_remedy(draft),
+        draft=draft,
+        documents={**files, _CALENDAR_KEY: date_file},
+    )
+
+
+def _find_remedy(draft: ConvocationDraft) -> ObstacleSource:
+    if not draft.meeting.gaps:
+        return ObstacleSource.TEXT
+    if not draft.association.city.strip():
+        return ObstacleSource.IDENTITY
+    return ObstacleSource.SUBJECT if draft.signatories else ObstacleSource.SIGNATORIES
+
+
+def _addressee_sort_key(addressee: Addressee) -> tuple[str, str]:
+    return addressee.sort_key, addressee.number
+
+
+def _build_addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
+    """Build an addressee, excluded by default if already convened, not concerned or unreachable."""
+    exclusion_reason: Reason | None = row.address_problem
+    if exclusion_reason is None and row.is_candidate:
+        exclusion_reason = row.reasons[0]
+    elif exclusion_reason is None and is_erratum and row.issued_on is None:
+        exclusion_reason = N_("was sent no convocation"), {}
+    elif exclusion_reason is None and not is_erratum and row.sent_on is not None:
+        exclusion_reason = N_("convened on {date}"), {"date": format_short_date(row.sent_on)}
+    elif exclusion_reason is None and not is_erratum and row.issued_on is not None:
+        exclusion_reason = N_("convocation of {date} still to leave"), {"date": format_short_date(row.issued_on)}
+    return Addressee(
+        party_id=row.id,
+        name=row.name,
+        sort_key=row.sort_key,
+        number=row.number,
+        person=row.representative,
+        email=row.email,
+        address_lines=row.address_lines,
+        channel=row.channel,
+        exclusion_reason=exclusion_reason,
+        may_be_included=row.address_problem is None,
+    )

@@ -1,0 +1,83 @@
+"""Register what the meetings feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.meetings import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.meetings import models
+    from secretariat.features.meetings.decisions import models as decisions_models
+    from secretariat.features.meetings.live_meeting import models as live_meeting_models
+    from secretariat.features.meetings.minute_book import models as minute_book_models
+    from secretariat.features.meetings.proxies import models as proxies_models
+    from secretariat.features.meetings.voting import models as voting_models
+
+    return [decisions_models, live_meeting_models, minute_book_models, models, proxies_models, voting_models]
+
+
+@BEFORE_COMMIT.implement(FEATURE)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.meetings.minute_book.approval_sync import sync_minutes_approvals
+
+    sync_minutes_approvals(unit)
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.meetings.voting.commit_hooks.vote_reopening_undo_guard import (
+        check_undo_does_not_reopen_vote,
+    )
+
+    check_undo_does_not_reopen_vote(unit)
+
+
+@NOTICES.implement(FEATURE, order=20)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.meetings.proxies.change_notices import build_meetings_notices
+    from secretariat.features.meetings.statutes.majority_sync import build_rules_notices
+    from secretariat.features.meetings.voting.commit_hooks import build_vote_notices
+
+    yield from build_meetings_notices(unit)
+    yield from build_vote_notices(unit)
+    yield from build_rules_notices(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.meetings.cli import assembly_proxies_and_decisions, meetings, resolutions_and_elections
+
+    meetings.add_commands(commands)
+    assembly_proxies_and_decisions.add_commands(commands)
+    resolutions_and_elections.add_commands(commands)
+
+
+CLI_COMMANDS.add(
+    FEATURE,
+    CliCommands(
+        (
+            "meetings",
+            "convocations",
+            "attendance-sheet",
+            "minutes",
+            "roll",
+            "proxies",
+            "extract",
+            "register",
+            "decisions",
+            "resolutions",
+            "elections",
+        ),
+        _add_commands,
+    ),
+    order=40,
+)

@@ -1,0 +1,259 @@
+"""Load a meeting in progress and its state at a given time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting.models import (
+    AttendeeMovement,
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+    OfficerHandover,
+)
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingNoteRow, MovementRow, PauseRow
+from secretariat.features.meetings.live_meeting.rules import (
+    ATTENDANCE_BY_MODE,
+    Elector,
+    MeetingOfficers,
+    MovementKind,
+    ParticipationMode,
+    PresenceSnapshot,
+    find_officers_at,
+)
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.proxies import queries as proxy_queries
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.rows import RollDetail
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.membership_cards import load_card_holders
+
+
+def load_live_meeting_record(session: Session, meeting_id: int) -> LiveMeeting | None:
+    return find_record_by(session, LiveMeeting.meeting_id, meeting_id)
+
+
+def load_officer_handovers(session: Session, meeting_id: int) -> list[OfficerHandover]:
+    """Load the changes of chair or secretary during a meeting, oldest first."""
+    return load_records_by(session, OfficerHandover.meeting_id, meeting_id, OfficerHandover.at)
+
+
+def load_meeting_officers(session: Session, live_meeting: LiveMeeting) -> tuple[MeetingOfficers, ...]:
+    """Load the successive officers of a meeting, starting with those at the opening."""
+    changes = load_officer_handovers(session, live_meeting.meeting_id)
+    return _build_officers(live_meeting, live_meeting.opened_at), *(_build_officers(row, row.at) for row in changes)
+
+
+def _build_officers(row: LiveMeeting | OfficerHandover, since: datetime | None) -> MeetingOfficers:
+    return copy_fields(MeetingOfficers, row, since=since)
+
+
+def find_chair_at(session: Session, meeting_id: int, at: datetime) -> int | None:
+    """Return the party id of a meeting's chair at a given time, or None if the chair is not a voter."""
+    live_meeting = load_live_meeting_record(session, meeting_id)
+    return None if live_meeting is None else find_officers_at(load_meeting_officers(session, live_meeting), at).chair_id
+
+
+def load_live_meeting_detail(
+    session: Session, meeting: Meeting, *, now: datetime, today: date, reads_codes: bool = True
+) -> LiveMeetingDetail:
+    """Load the roll, check-ins, proxies, officers and notes of a meeting in progress.
+
+    Membership card codes are loaded only if ``reads_codes``.
+    """
+    live_meeting = load_live_meeting_record(session, meeting.id)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    roll = rolls.load_roll_detail(session, meeting, statutes, today)
+    electors = build_electors(roll)
+    movements, is_opened = load_movement_rows(session, meeting.id, electors), live_meeting and live_meeting.opened_at
+    return LiveMeetingDetail(
+        meeting=meeting_queries.load_meeting_detail(session, meeting, today, roll.quorum),
+        version=live_meeting.version if live_meeting else None,
+        opened_at=live_meeting.opened_at if live_meeting else None,
+        closed_at=live_meeting.closed_at if live_meeting else None,
+        officers=load_meeting_officers(session, live_meeting) if live_meeting else (MeetingOfficers(),),
+        tellers=live_meeting.tellers if live_meeting else "",
+        statutes=statutes,
+        figures=roll.quorum,
+        non_voter_ids=roll.non_voter_ids,
+        non_voting_giver_ids=roll.non_voting_giver_ids,
+        electors=electors,
+        movements=movements,
+        premarked=() if is_opened else _load_premarked_attendees(session, meeting, electors, movements),
+        proxies=proxy_queries.load_received_proxies(session, meeting.id, meeting.time_zone),
+        pauses=tuple(
+            copy_fields(PauseRow, row)
+            for row in load_records_by(session, LiveMeetingPause.meeting_id, meeting.id, LiveMeetingPause.from_at)
+        ),
+        notes=tuple(
+            copy_fields(MeetingNoteRow, row)
+            for row in load_records_by(session, LiveMeetingNote.meeting_id, meeting.id, LiveMeetingNote.at)
+        ),
+        president_id=find_president_id(session, meeting, live_meeting),
+        proxies_due_at=proxy_queries.compute_proxy_deadline(meeting, statutes),
+        now=now,
+        codes=load_meeting_code_reader(session, meeting, today) if reads_codes else ScannedCodeVerifier(),
+    )
+
+
+def _load_premarked_attendees(
+    session: Session, meeting: Meeting, electors: Iterable[Elector], movements: Iterable[MovementRow]
+) -> tuple[tuple[int, ParticipationMode, str], ...]:
+    awaited = {elector.party_id for elector in electors} - {movement.party_id for movement in movements}
+    return tuple(
+        (row.party_id, mode, row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else "")
+        for row in meeting_queries.load_attendance_records(session, meeting.id)
+        for mode, presence in ATTENDANCE_BY_MODE.items()
+        if row.party_id in awaited and row.presence is presence
+    )
+
+
+def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) -> ScannedCodeVerifier:
+    """Build the reader of membership cards and proxy forms, including forms for the first call."""
+    references, first = [meeting.reference], meeting.first_meeting_id
+    while first is not None:
+        earlier = session.get_one(Meeting, first)
+        references.append(earlier.reference)
+        first = earlier.first_meeting_id
+    reader = association_queries.load_code_reader(session, min(today, meeting.held_on), references)
+    return reader if meeting.kind in ASSEMBLIES else replace(reader, bearers=load_card_holders(session))
+
+
+def load_presence_snapshot(
+    session: Session, meeting: Meeting, at: datetime, *, today: date | None = None
+) -> PresenceSnapshot:
+    """Load the attendees, valid proxies and quorum of a meeting at a given time."""
+    return load_live_meeting_detail(
+        session, meeting, now=at, today=today or meeting.held_on, reads_codes=False
+    ).snapshot(at)
+
+
+def build_electors(roll: RollDetail) -> tuple[Elector, ...]:
+    """Convert all entries of a roll to electors, including those without a vote."""
+    return tuple(
+        Elector(
+            party_id=entry.party_id,
+            number=entry.number,
+            name=entry.name,
+            sort_key=entry.sort_key,
+            representative=entry.representative,
+            college=entry.college,
+            votes=entry.votes,
+            may_vote=entry.may_vote,
+            reasons=entry.reasons,
+        )
+        for entry in roll.entries
+    )
+
+
+def load_movement_rows(session: Session, meeting_id: int, electors: tuple[Elector, ...]) -> tuple[MovementRow, ...]:
+    """Load the arrivals and departures of a meeting in time order."""
+    names = {elector.party_id: elector.name for elector in electors}
+    holder_names = {
+        (giver_id, received_at): names.get(holder_id or 0, "")
+        for giver_id, received_at, holder_id in session.execute(_select_proxies_given_in_session(meeting_id))
+    }
+    return tuple(
+        MovementRow(
+            id=row.id,
+            party_id=row.party_id,
+            name=names.get(row.party_id, row.name),
+            person=row.person,
+            kind=row.kind,
+            mode=row.mode,
+            at=row.at,
+            holder=holder_names.get((row.party_id, row.at), "") if row.kind is MovementKind.LEFT else "",
+        )
+        for row in session.execute(_select_movements(meeting_id))
+    )
+
+
+def find_last_movement(session: Session, meeting_id: int, party_id: int) -> AttendeeMovement | None:
+    """Return a party's latest arrival or departure at a meeting, or None."""
+    query = select(AttendeeMovement).where(
+        AttendeeMovement.meeting_id == meeting_id, AttendeeMovement.party_id == party_id
+    )
+    return session.scalar(query.order_by(AttendeeMovement.rank.desc()).limit(1))
+
+
+def find_last_movement_time(session: Session, meeting_id: int) -> datetime | None:
+    """Return the time of the latest arrival or departure at a meeting, or None."""
+    return session.scalar(select(func.max(AttendeeMovement.at)).where(AttendeeMovement.meeting_id == meeting_id))
+
+
+def find_president_id(session: Session, meeting: Meeting, live_meeting: LiveMeeting | None) -> int | None:
+    """Return the party that receives blank proxies: the chair at the opening, else the president."""
+    if live_meeting is not None:
+        return live_meeting.president_id or live_meeting.chair_id
+    chairs = (MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT)
+    presidents = [
+        row for row in load_mandate_rows(session, meeting.held_on) if row.is_sitting and row.function in chairs
+    ]
+    if meeting.kind in ASSEMBLIES:
+        return next((row.organisation_id or row.person_id for row in presidents), None)
+    if len(presidents) > 1:  # On a renewal date both are in office: prefer the one on this committee.
+        seated = {seat.person_id for seat in load_meeting_mandates(session, meeting)}
+        presidents.sort(key=lambda row: row.person_id not in seated)
+    return next((row.person_id for row in presidents), None)
+
+
+@cache_statement
+def _select_movements(meeting_id: int) -> Query:
+    return (
+        select(
+            AttendeeMovement.id,
+            AttendeeMovement.party_id,
+            AttendeeMovement.person,
+            AttendeeMovement.kind,
+            AttendeeMovement.mode,
+            AttendeeMovement.at,
+            Party.name,
+        )
+        .join(Party, Party.id == AttendeeMovement.party_id)
+        .where(AttendeeMovement.meeting_id == meeting_id)
+        .order_by(AttendeeMovement.at, AttendeeMovement.rank, AttendeeMovement.id)
+    )
+
+
+@cache_statement
+def _select_proxies_given_in_session(meeting_id: int) -> Query:
+    return select(Proxy.giver_id, Proxy.received_at, Proxy.holder_id).where(
+        Proxy.meeting_id == meeting_id, Proxy.is_given_in_session, Proxy.withdrawn_at.is_(None)
+    )
+
+
+def load_meeting_durations(session: Session) -> dict[int, timedelta]:
+    """Return the time from opening to closing of each closed meeting, by meeting id."""
+    rows = session.execute(select(LiveMeeting.meeting_id, LiveMeeting.opened_at, LiveMeeting.closed_at))
+    return {meeting_id: closed - opened for meeting_id, opened, closed in rows if opened and closed}
+
+
+def find_meeting_attendees(session: Session, meeting: Meeting, now: datetime) -> set[int]:
+    """Return the parties checked in or represented at a meeting; empty until it is closed."""
+    live_meeting = load_live_meeting_record(session, meeting.id)
+    if live_meeting is None or live_meeting.closed_at is None:
+        return set()
+    return collect_attendees(load_live_meeting_detail(session, meeting, now=now, today=meeting.held_on))
+
+
+def collect_attendees(detail: LiveMeetingDetail) -> set[int]:
+    """Return the parties who came, or were represented at the opening or the closing."""
+    represented = (
+        giver for at in (detail.opened_at, detail.closed_at) for giver in detail.snapshot(at).all_represented
+    )
+    return {*represented, *(movement.party_id for movement in detail.movements)}

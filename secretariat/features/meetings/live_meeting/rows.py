@@ -1,0 +1,153 @@
+"""Define the read-only data shown in the live meeting window."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+
+from secretariat.features.association.rules import Statutes
+from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
+from secretariat.features.meetings.live_meeting.rules import (
+    Elector,
+    MeetingOfficers,
+    MovementEvent,
+    MovementKind,
+    ParticipationMode,
+    PresenceSnapshot,
+    compute_presence_snapshot,
+    find_officers_at,
+)
+from secretariat.features.meetings.proxies.rules import ReceivedProxy
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules import QuorumFigures
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MovementRow:
+    """Describe an arrival or departure; ``holder`` names the holder of a proxy given on leaving."""
+
+    id: int
+    party_id: int
+    name: str
+    person: str
+    kind: MovementKind
+    mode: ParticipationMode
+    at: datetime
+    holder: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingNoteRow:
+    id: int
+    version: int
+    agenda_item_id: int | None
+    at: datetime
+    text: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PauseRow:
+    id: int
+    from_at: datetime
+    to_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VotingProgress:
+    """Hold the times at which the last vote was opened and decided, and whether one is open.
+
+    ``in_advance`` lazily loads the ids of the members who voted in advance.
+    """
+
+    opened_at: datetime | None = None
+    decided_at: datetime | None = None
+    is_open: bool = False
+    in_advance: Callable[[], frozenset[int]] = frozenset
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LiveMeetingDetail:
+    """Hold all data of a meeting in progress; :meth:`snapshot` derives its state at a given time.
+
+    ``opened_at`` is None during check-in. ``president_id`` receives the blank proxies. ``officers`` is in time order.
+    Before the opening, ``premarked`` holds ``(party id, mode, person)`` for those marked present on the attendance list
+    but not checked in.
+    """
+
+    meeting: MeetingDetail
+    version: int | None
+    opened_at: datetime | None
+    closed_at: datetime | None
+    officers: tuple[MeetingOfficers, ...]
+    tellers: str
+    statutes: Statutes
+    figures: QuorumFigures
+    electors: tuple[Elector, ...]
+    movements: tuple[MovementRow, ...]
+    proxies: tuple[ReceivedProxy, ...]
+    pauses: tuple[PauseRow, ...]
+    notes: tuple[MeetingNoteRow, ...]
+    president_id: int | None
+    proxies_due_at: datetime | None
+    now: datetime
+    codes: ScannedCodeVerifier
+    premarked: tuple[tuple[int, ParticipationMode, str], ...] = ()
+    advance: frozenset[int] = frozenset()
+    non_voter_ids: frozenset[int] = frozenset()
+    non_voting_giver_ids: frozenset[int] = frozenset()
+
+    def is_counted(self, elector: Elector) -> bool:
+        """Return whether a member votes, or counts for a quorum of the meeting without voting."""
+        return elector.may_vote or elector.party_id in self.non_voter_ids
+
+    def officers_at(self, at: datetime) -> MeetingOfficers:
+        """Return the chair and the secretary of the meeting at a given time."""
+        return find_officers_at(self.officers, at)
+
+    @property
+    def chair_id(self) -> int | None:
+        """Return the party id of the current chair, or None if the chair is not a voter."""
+        return self.officers[-1].chair_id
+
+    @property
+    def chaired_by(self) -> str:
+        return self.officers[-1].chaired_by
+
+    @property
+    def secretary(self) -> str:
+        return self.officers[-1].secretary
+
+    def snapshot(self, at: datetime | None = None) -> PresenceSnapshot:
+        """Compute the attendees, proxies and quorum at ``at`` (default ``now``), capped at the closing."""
+        when = at or self.now
+        if self.closed_at is not None:
+            when = min(when, self.closed_at)
+        return compute_presence_snapshot(
+            at=when,
+            electors=self.electors,
+            movements=tuple(
+                MovementEvent(party_id=row.party_id, kind=row.kind, mode=row.mode, at=row.at) for row in self.movements
+            ),
+            proxies=self.proxies,
+            statutes=self.statutes,
+            figures=self.figures,
+            president_id=self.president_id,
+            proxies_due_at=self.proxies_due_at,
+            opened_at=self.opened_at,
+            advance=self.advance,
+            non_voter_ids=self.non_voter_ids,
+            non_voting_giver_ids=self.non_voting_giver_ids,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingCheckInResult:
+    """Describe the arrival that was just recorded."""
+
+    party_id: int
+    name: str
+    person: str
+    mode: ParticipationMode
+    at: datetime
+    movement_id: int

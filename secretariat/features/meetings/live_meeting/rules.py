@@ -1,0 +1,299 @@
+"""Compute the attendees, the available votes and the quorum at a given time (AG-19 to AG-22)."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import is_same_name
+from secretariat.features.association.rules import Statutes
+from secretariat.features.meetings.proxies.rules import (
+    EvaluatedProxy,
+    PresenceInterval,
+    ProxyContext,
+    ReceivedProxy,
+    evaluate_proxies,
+)
+from secretariat.features.meetings.rules import AttendanceStatus, QuorumFigures, Reason
+
+
+class MovementKind(enum.StrEnum):
+    ARRIVED = "arrived"
+    LEFT = "left"
+
+
+class ParticipationMode(enum.StrEnum):
+    """Enumerate the ways of attending in person."""
+
+    ROOM = "room"
+    REMOTE = "remote"
+
+
+ATTENDANCE_BY_MODE = {
+    ParticipationMode.ROOM: AttendanceStatus.PRESENT,
+    ParticipationMode.REMOTE: AttendanceStatus.REMOTE,
+}
+
+
+MODE_LABELS: Mapping[ParticipationMode, str] = {
+    ParticipationMode.ROOM: N_("in the room"),
+    ParticipationMode.REMOTE: N_("on video"),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Elector:
+    """Describe a member on the roll. Without the right to vote, ``votes`` is 0 and ``reasons`` is set."""
+
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    representative: str
+    college: str
+    votes: int
+    may_vote: bool
+    reasons: tuple[Reason, ...] = field(default=(), hash=False)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MovementEvent:
+    """Describe an arrival or a departure."""
+
+    party_id: int
+    kind: MovementKind
+    mode: ParticipationMode
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingOfficers:
+    """Hold the chair and secretary from ``since`` on; ``chair_id`` is set if the chair is a voter."""
+
+    since: datetime | None = None
+    chair_id: int | None = None
+    chaired_by: str = ""
+    secretary: str = ""
+
+    def updated_with(self, other: MeetingOfficers) -> MeetingOfficers:
+        """Return the officers of ``other``, with its empty fields filled from these officers."""
+        is_same_chair = not self.is_chair_replaced_by(other)
+        return MeetingOfficers(
+            chair_id=other.chair_id or (self.chair_id if is_same_chair else None),
+            chaired_by=other.chaired_by or (self.chaired_by if is_same_chair else ""),
+            secretary=other.secretary or self.secretary,
+        )
+
+    def is_chair_replaced_by(self, other: MeetingOfficers) -> bool:
+        """Return whether ``other`` has a different chair, ignoring spelling and unnamed chairs."""
+        if self.chair_id is not None and other.chair_id is not None:
+            return self.chair_id != other.chair_id
+        are_both_named = (self.chair_id is not None or self.chaired_by) and (
+            other.chair_id is not None or other.chaired_by
+        )
+        return bool(are_both_named) and not is_same_name(self.chaired_by, other.chaired_by)
+
+    def is_secretary_replaced_by(self, other: MeetingOfficers) -> bool:
+        """Return whether ``other`` has a different secretary, ignoring spelling and empty names."""
+        return bool(self.secretary and other.secretary) and not is_same_name(self.secretary, other.secretary)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuorumCount:
+    """Hold the quorum count at one time, in members or votes; ``threshold`` is None without a quorum.
+
+    ``advance`` counts the absent advance voters, if the statutes include them.
+    """
+
+    base: int
+    threshold: int | None
+    room: int
+    remote: int
+    represented: int
+    counted: int
+    counts_votes: bool = False
+    advance: int = 0
+
+    @property
+    def is_reached(self) -> bool:
+        return self.threshold is None or self.counted >= self.threshold
+
+    @property
+    def margin(self) -> int:
+        """Return the count above the quorum threshold; negative if the quorum is not reached."""
+        return self.counted - (self.threshold or 0)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PresenceSnapshot:
+    """Hold the attendees, proxies and quorum of a meeting at one time, keyed by party id.
+
+    ``electors`` are all members with a vote, ``present`` those attending in person, ``guests`` the attendees without a
+    vote. ``represented`` maps the giver of each valid proxy to its holder. ``all_present`` and ``all_represented`` add
+    the members who count for a quorum without voting.
+    """
+
+    at: datetime
+    electors: Mapping[int, Elector]
+    present: Mapping[int, ParticipationMode]
+    represented: Mapping[int, int]
+    evaluated_proxies: tuple[EvaluatedProxy, ...]
+    quorum: QuorumCount
+    guests: Mapping[int, ParticipationMode]
+    all_present: Mapping[int, ParticipationMode]
+    all_represented: Mapping[int, int]
+
+    def voters(self) -> frozenset[int]:
+        """Return the ids of the voters who are present or represented."""
+        return frozenset(self.present) | frozenset(self.represented)
+
+    def givers_of(self, party_id: int) -> tuple[int, ...]:
+        """Return the ids of the voters whose proxies a party holds."""
+        return tuple(giver for giver, holder in self.represented.items() if holder == party_id)
+
+    def votes_of(self, party_id: int) -> int:
+        """Return the number of votes that a party can cast: their own plus those of their proxies."""
+        own = self.electors[party_id].votes if party_id in self.present else 0
+        return own + sum(self.electors[giver].votes for giver in self.givers_of(party_id))
+
+    @property
+    def votes(self) -> int:
+        """Return the total votes of the members present or represented."""
+        return sum(self.electors[party_id].votes for party_id in self.voters())
+
+    def votes_by(self, mode: ParticipationMode) -> int:
+        """Return the votes of the members attending in one mode, excluding proxies."""
+        return sum(self.electors[party_id].votes for party_id, party_mode in self.present.items() if party_mode is mode)
+
+
+def find_officers_at(officers: Sequence[MeetingOfficers], at: datetime) -> MeetingOfficers:
+    """Return the officers at a given time from a chronological list, defaulting to the first."""
+    return next((entry for entry in reversed(officers) if entry.since is not None and entry.since <= at), officers[0])
+
+
+def compute_presence_intervals(movements: Iterable[MovementEvent]) -> dict[int, list[PresenceInterval]]:
+    """Return each party's periods of presence. A change of mode is not a departure."""
+    intervals: dict[int, list[PresenceInterval]] = {}
+    for movement in sorted(movements, key=lambda movement: movement.at):
+        stays = intervals.setdefault(movement.party_id, [])
+        is_there = bool(stays) and stays[-1].left_at is None
+        if movement.kind is MovementKind.ARRIVED and not is_there:
+            stays.append(PresenceInterval(arrived_at=movement.at))
+        elif movement.kind is MovementKind.LEFT and is_there:
+            stays[-1] = PresenceInterval(arrived_at=stays[-1].arrived_at, left_at=movement.at)
+    return intervals
+
+
+def compute_modes_at(movements: Iterable[MovementEvent], at: datetime) -> dict[int, ParticipationMode]:
+    """Return the participation mode of each party present at a given time."""
+    modes: dict[int, ParticipationMode] = {}
+    for movement in sorted(movements, key=lambda movement: movement.at):
+        if movement.at > at:
+            break
+        if movement.kind is MovementKind.ARRIVED:
+            modes[movement.party_id] = movement.mode
+        else:
+            modes.pop(movement.party_id, None)
+    return modes
+
+
+def compute_presence_snapshot(
+    *,
+    at: datetime,
+    electors: Iterable[Elector],
+    movements: Sequence[MovementEvent],
+    proxies: Iterable[ReceivedProxy],
+    statutes: Statutes,
+    figures: QuorumFigures,
+    president_id: int | None = None,
+    proxies_due_at: datetime | None = None,
+    opened_at: datetime | None = None,
+    advance: Collection[int] = (),
+    non_voter_ids: Collection[int] = (),
+    non_voting_giver_ids: Collection[int] = (),
+) -> PresenceSnapshot:
+    """Compute the attendees, valid proxies and quorum of a meeting at a given time.
+
+    ``advance`` holds the online and postal voters, who count once for the quorum and only if the statutes say so
+    (AG-19, AG-29). ``figures``, ``non_voter_ids`` and ``non_voting_giver_ids`` come from the roll.
+    """
+    everybody = {elector.party_id: elector for elector in electors}
+    voting = {party_id: elector for party_id, elector in everybody.items() if elector.may_vote}
+    modes = compute_modes_at(movements, at)
+    received = tuple(proxies)
+    # For speed, compute presence intervals only for the few members who give or hold a proxy.
+    involved_ids = {party_id for proxy in received for party_id in (proxy.giver_id, *proxy.holders)}
+    involved_ids.add(president_id)
+    evaluated = evaluate_proxies(
+        received,
+        ProxyContext(
+            statutes=statutes,
+            voter_ids=voting.keys(),
+            stays=compute_presence_intervals(
+                movement for movement in movements if movement.party_id in involved_ids and movement.at <= at
+            ),
+            president_id=president_id,
+            due_at=proxies_due_at,
+            opened_at=opened_at,
+            non_voting_giver_ids=non_voting_giver_ids,
+        ),
+        at,
+    )
+    present = {party_id: mode for party_id, mode in modes.items() if party_id in voting}
+    all_represented = {
+        proxy.giver_id: proxy.holder_id for proxy in evaluated if proxy.counts and proxy.holder_id is not None
+    }
+    represented = {giver: holder for giver, holder in all_represented.items() if giver in voting}
+
+    def weight(party_ids: Iterable[int]) -> int:
+        return sum(
+            figures.weigh(party_id, everybody[party_id].votes) for party_id in party_ids if party_id in everybody
+        )
+
+    room = weight(party_id for party_id, mode in modes.items() if mode is ParticipationMode.ROOM)
+    remote = weight(party_id for party_id, mode in modes.items() if mode is ParticipationMode.REMOTE)
+    advance_ids = _filter_advance_voters(advance, voting, present, represented, statutes)
+    in_advance = weight(advance_ids)
+    by_proxy = weight(party_id for party_id in all_represented if party_id not in advance_ids)
+    return PresenceSnapshot(
+        at=at,
+        electors=voting,
+        present=present,
+        represented=represented,
+        evaluated_proxies=evaluated,
+        quorum=QuorumCount(
+            base=figures.base,
+            threshold=figures.threshold,
+            room=room,
+            remote=remote,
+            represented=by_proxy,
+            counted=room
+            + (remote if statutes.quorum_counts_remote or figures.threshold is None else 0)
+            + (by_proxy if statutes.quorum_counts_represented else 0)
+            + in_advance,
+            counts_votes=figures.counts_votes,
+            advance=in_advance,
+        ),
+        guests={party_id: mode for party_id, mode in modes.items() if party_id not in voting},
+        all_present={
+            party_id: mode for party_id, mode in modes.items() if party_id in voting or party_id in non_voter_ids
+        },
+        all_represented=all_represented,
+    )
+
+
+def _filter_advance_voters(
+    advance: Collection[int],
+    voting: Collection[int],
+    present: Collection[int],
+    represented: Collection[int],
+    statutes: Statutes,
+) -> frozenset[int]:
+    """Return the members counted for the quorum by their advance vote, not by presence or proxy."""
+    if not statutes.quorum_counts_advance:
+        return frozenset()
+    barred = present if statutes.advance_vote_prevails else (*present, *represented)
+    return frozenset(party_id for party_id in advance if party_id in voting and party_id not in barred)

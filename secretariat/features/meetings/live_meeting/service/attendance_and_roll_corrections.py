@@ -1,0 +1,274 @@
+"""Record arrivals and departures at a meeting, and correct its frozen roll."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.exc import IntegrityError
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules.signed_qr_codes import CodeRejectedError, list_candidate_member_numbers
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting import queries
+from secretariat.features.meetings.live_meeting.commands import CorrectRoll, MeetingCheckIn, MeetingCheckOut
+from secretariat.features.meetings.live_meeting.models import AttendeeMovement
+from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
+from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
+from secretariat.features.meetings.live_meeting.service.service_base import (
+    InvalidMeetingTimeError,
+    LiveMeetingServiceBase,
+    VoteDecidedError,
+    format_meeting_local_time,
+    lock_meeting,
+)
+from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
+from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
+from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
+from secretariat.features.members import queries as member_queries
+from secretariat.features.members.models import Party
+
+
+class AlreadyPresentError(UserError):
+    """The person is already checked in."""
+
+
+class NotPresentError(UserError):
+    """The person was not checked in, or left."""
+
+
+class NotOnRollError(UserError):
+    """The member is not on the roll of this meeting."""
+
+
+class RemoteAttendanceForbiddenError(UserError):
+    """The statutes do not allow remote attendance (AG-29)."""
+
+
+class DepartureProxyError(UserError):
+    """The proxy given on leaving would not count."""
+
+
+class MeetingCheckInActions(LiveMeetingServiceBase):
+    """Check members in and out of a meeting."""
+
+    def check_in(self, command: MeetingCheckIn) -> MeetingCheckInResult:
+        """Record an arrival, or a switch between room and video. Raises ``AlreadyPresentError``."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            check_meeting_editable(meeting)
+            self._ensure_live_meeting(unit, meeting)
+            result = self._record_arrival(unit, meeting, command)
+            unit.label(N_("Arrival of {name} recorded"), name=result.name)
+            return result
+
+    def check_in_all(self, meeting_id: int, commands: Sequence[MeetingCheckIn]) -> tuple[MeetingCheckInResult, ...]:
+        """Record several arrivals, e.g. from a signed attendance sheet, in one transaction."""
+        with self._store.write(N_("{count} arrivals recorded"), count=len(commands)) as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            check_meeting_editable(meeting)
+            self._ensure_live_meeting(unit, meeting)
+            return tuple(self._record_arrival(unit, meeting, command) for command in commands)
+
+    def find_party_by_code(self, meeting_id: int, text: str, *, accepts_proxy_forms: bool = True) -> int:
+        """Return the party id for a scanned card, a scanned proxy form or a member number.
+
+        Raises ``UserError`` if the code is invalid or unknown. Check-in rejects proxy forms, since their giver is
+        absent.
+        """
+        with self._store.read() as unit:
+            code = queries.load_meeting_code_reader(
+                unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            ).read_valid(text)
+            numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
+            party_id = member_queries.find_party_by_number(unit.session, *numbers)
+            if party_id is None:
+                raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
+            if code is not None and code.meeting and not accepts_proxy_forms:
+                raise CodeRejectedError(
+                    N_("This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here."),
+                    name=unit.get(Party, party_id).name,
+                )
+            return party_id
+
+    def find_card_holder(self, meeting_id: int, text: str) -> tuple[int, str]:
+        """Return the party id to check in for a scanned card, and the contact's name if it has one.
+
+        At a committee meeting the party is the contact. Raises ``NotOnRollError`` and the errors of
+        :meth:`find_party_by_code`.
+        """
+        party_id = self.find_party_by_code(meeting_id, text, accepts_proxy_forms=False)
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            codes = queries.load_meeting_code_reader(unit.session, meeting, self._today(unit))
+            number = code.number if (code := codes.read(text)) else text.strip()
+            party_id = codes.bearers.get(number, party_id)
+            if party_id not in {entry.party_id for entry in self._load_roll(unit, meeting).entries}:
+                raise NotOnRollError(
+                    N_("This is the card of {name}, who is not expected here: look for the name, or add a guest."),
+                    name=unit.get(Party, party_id).name,
+                )
+            contact = member_queries.find_contact_by_card_number(unit.session, party_id, number)
+        return party_id, contact.name if contact else ""
+
+    def check_out(self, command: MeetingCheckOut) -> int:
+        """Record a departure, with any proxy given on leaving, and return the id of the movement."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            check_meeting_editable(meeting)
+            name = unit.get(Party, command.party_id).name
+            unit.label(N_("Departure of {name} recorded"), name=name)
+            last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
+            if last is None or last.kind is not MovementKind.ARRIVED:
+                raise NotPresentError(N_("{name} is not in the sitting: there is no departure to record."), name=name)
+            movement = self._build_movement(unit, meeting, command, MovementKind.LEFT, last.mode, last)
+            movement.person = last.person
+            unit.add(movement)
+            if command.holder_id is not None:
+                self._record_departure_proxy(unit, meeting, command.party_id, command.holder_id, movement.at)
+            return movement.id
+
+    def correct_roll(self, command: CorrectRoll) -> None:
+        """Correct a member's right to vote on the frozen roll, e.g. for dues paid at check-in (AG-14).
+
+        Raises ``VoteDecidedError`` once a vote was decided, or ``NotOnRollError``.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            check_meeting_editable(meeting)
+            self._ensure_live_meeting(unit, meeting)
+            line = _load_roll_line(unit, meeting, command.party_id)
+            unit.label(N_("Roll corrected for {name}: {reason}"), name=line.name, reason=command.reason.strip())
+            self._check_no_vote_decided(unit, meeting)
+            line.may_vote, line.votes = command.may_vote, command.votes if command.may_vote else 0
+            line.reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
+            line.correction = command.reason.strip()
+
+    def add_newcomers(self, meeting_id: int) -> tuple[str, ...]:
+        """Add the missing members to an assembly's frozen roll and return their names (AG-14).
+
+        Raises ``NotOnRollError`` if nobody is missing, or ``VoteDecidedError`` once a vote was decided.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            check_meeting_editable(meeting)
+            self._check_no_vote_decided(unit, meeting)
+            statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+            roll = meeting_queries.load_roll_record(unit.session, meeting_id)
+            entries = load_missing_roll_entries(unit.session, meeting, statutes, self._today(unit))
+            if roll is None or not entries:
+                raise NotOnRollError(N_("Every member is on the roll. Record a new one under “Members” first."))
+            unit.label(
+                N_("{name} added to the roll") if len(entries) == 1 else N_("{count} members added to the roll"),
+                name=entries[0].name,
+                count=len(entries),
+            )
+            save_roll_lines(unit, roll.id, entries, _("Added after the roll was frozen"))
+            return tuple(entry.name for entry in entries)
+
+    def _check_no_vote_decided(self, unit: WriteUnit, meeting: Meeting) -> None:
+        if self._votes(unit.session, meeting.id).decided_at is not None:
+            raise VoteDecidedError(N_("A vote was decided on this roll: it no longer changes."))
+
+    def _record_arrival(self, unit: WriteUnit, meeting: Meeting, command: MeetingCheckIn) -> MeetingCheckInResult:
+        line = _load_roll_line(unit, meeting, command.party_id)
+        rules = meeting_queries.load_meeting_statutes(unit.session, meeting)
+        if command.mode is ParticipationMode.REMOTE and not rules.allows_remote_attendance(
+            has_link=bool(meeting.video_link)
+        ):
+            raise RemoteAttendanceForbiddenError(
+                N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
+                name=line.name,
+            )
+        last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
+        if last is not None and last.kind is MovementKind.ARRIVED and last.mode is command.mode:
+            raise _build_already_present_error(line.name, last.at, meeting)
+        movement = self._build_movement(unit, meeting, command, MovementKind.ARRIVED, command.mode, last)
+        bearer = member_queries.find_contact_by_card_number(unit.session, command.party_id, command.card)
+        movement.person = command.person.strip() or (bearer.name if bearer else line.representative)
+        try:
+            unit.add(movement)
+        except IntegrityError as error:  # Another workstation recorded the same arrival concurrently.
+            raise _build_already_present_error(line.name, movement.at, meeting) from error
+        return copy_fields(
+            MeetingCheckInResult, movement, party_id=line.party_id, name=line.name, movement_id=movement.id
+        )
+
+    def _build_movement(
+        self,
+        unit: WriteUnit,
+        meeting: Meeting,
+        command: MeetingCheckIn | MeetingCheckOut,
+        kind: MovementKind,
+        mode: ParticipationMode,
+        last: AttendeeMovement | None,
+    ) -> AttendeeMovement:
+        when = self._resolve_time(unit, meeting, command.at)
+        self._check_after_last_vote(unit, meeting, when)
+        if last is not None and when < last.at:
+            raise InvalidMeetingTimeError(
+                N_("Something was recorded at {time} for the same person: give a later hour."),
+                time=format_meeting_local_time(last.at, meeting),
+            )
+        rank = last.rank + 1 if last is not None else 1
+        return AttendeeMovement(
+            meeting_id=meeting.id, party_id=command.party_id, rank=rank, kind=kind, mode=mode, at=when
+        )
+
+    def _record_departure_proxy(
+        self, unit: WriteUnit, meeting: Meeting, giver_id: int, holder_id: int, at: datetime
+    ) -> None:
+        holder = queries.find_last_movement(unit.session, meeting.id, holder_id)
+        name = unit.get(Party, holder_id).name
+        if holder is None or holder.kind is not MovementKind.ARRIVED:
+            raise NotPresentError(
+                N_("{name} is not in the sitting and cannot hold a proxy: choose somebody present."), name=name
+            )
+        proxy = unit.add(
+            Proxy(
+                meeting_id=meeting.id,
+                giver_id=giver_id,
+                holder_id=holder_id,
+                dated_on=at.astimezone(ZoneInfo(meeting.time_zone)).date(),
+                received_at=at,
+                is_given_in_session=True,
+            )
+        )
+        evaluated = self._load_live_detail(unit, meeting, reads_codes=False).snapshot(unit.now).evaluated_proxies
+        status = next(result.standing for result in evaluated if result.proxy_id == proxy.id)
+        if status is not ProxyStatus.COUNTS:
+            raise DepartureProxyError(
+                N_("{name} cannot hold this proxy ({reason}): choose another holder, or record the departure alone."),
+                name=name,
+                reason=_(status.label),
+            )
+
+
+def _load_roll_line(unit: WriteUnit, meeting: Meeting, party_id: int) -> RollLine:
+    query = (
+        select(RollLine)
+        .join(Roll, Roll.id == RollLine.roll_id)
+        .where(Roll.meeting_id == meeting.id, RollLine.party_id == party_id)
+    )
+    line = unit.session.scalar(query)
+    if line is None:
+        raise NotOnRollError(
+            N_("{name} is not on the roll of “{title}”: record a guest in the attendance list instead."),
+            name=unit.get(Party, party_id).name,
+            title=meeting.title,
+        )
+    return line
+
+
+def _build_already_present_error(name: str, at: datetime, meeting: Meeting) -> AlreadyPresentError:
+    return AlreadyPresentError(
+        N_("{name} was checked in at {time} already."), name=name, time=format_meeting_local_time(at, meeting)
+    )

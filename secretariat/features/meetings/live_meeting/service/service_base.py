@@ -1,0 +1,99 @@
+"""Provide the loading, locking and time checks shared by the live meeting services."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_time
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting import queries
+from secretariat.features.meetings.live_meeting.models import LiveMeeting
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, VotingProgress
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
+
+
+class InvalidMeetingTimeError(UserError):
+    """The given time is in the future or precedes something already recorded."""
+
+
+class VoteDecidedError(InvalidMeetingTimeError):
+    """The change would alter the figures of a vote that is already decided."""
+
+
+class LiveMeetingServiceBase(MeetingsServiceBase):
+    """Hold the store and ``votes``, a callback that loads the voting progress from a higher package."""
+
+    def __init__(self, store: Store, *, votes: Callable[[Session, int], VotingProgress]) -> None:
+        super().__init__(store)
+        self._votes = votes
+
+    def _load_live_detail(self, unit: ReadUnit, meeting: Meeting, *, reads_codes: bool = True) -> LiveMeetingDetail:
+        now, today = self._store.clock.now(), self._today(unit)
+        detail = queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today, reads_codes=reads_codes)
+        if not detail.statutes.quorum_counts_advance:
+            return detail
+        return replace(detail, advance=self._votes(unit.session, meeting.id).in_advance())
+
+    def _ensure_live_meeting(self, unit: WriteUnit, meeting: Meeting) -> LiveMeeting:
+        """Return the live meeting record. On first use, create it and freeze the roll and the statutes."""
+        live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
+        if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
+            meeting.statutes = snapshot
+        if meeting_queries.load_roll_record(unit.session, meeting.id) is None:
+            save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
+        if live_meeting is not None:
+            return live_meeting
+        return unit.add(
+            LiveMeeting(meeting_id=meeting.id, president_id=queries.find_president_id(unit.session, meeting, None))
+        )
+
+    def _resolve_time(
+        self, unit: WriteUnit, meeting: Meeting, at: datetime | None, since: datetime | None = None
+    ) -> datetime:
+        """Return ``at`` or now, rejecting a time in the future or before ``since``."""
+        if at is None:
+            return unit.now
+        if since is not None and at < since:
+            raise InvalidMeetingTimeError(
+                N_("Something was recorded at {time} already: give that hour or a later one."),
+                time=format_meeting_local_time(since, meeting),
+            )
+        if at > unit.now:
+            raise InvalidMeetingTimeError(
+                N_("{time} is still to come: give the hour at which it happened."),
+                time=format_meeting_local_time(at, meeting),
+            )
+        return at
+
+    def _check_after_last_vote(self, unit: ReadUnit, meeting: Meeting, at: datetime) -> None:
+        """Raise ``VoteDecidedError`` for a time before the last decided vote."""
+        decided_at = self._votes(unit.session, meeting.id).decided_at
+        if decided_at is not None and at < decided_at:
+            raise VoteDecidedError(
+                N_("A vote was decided at {time} and its figures stay: give that hour or a later one."),
+                time=format_meeting_local_time(decided_at, meeting),
+            )
+
+
+def lock_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
+    """Load a meeting and lock its row until commit, so that workstations act one after the other."""
+    unit.session.execute(select(Meeting.id).where(Meeting.id == meeting_id).with_for_update())
+    return unit.get(Meeting, meeting_id)
+
+
+def format_meeting_local_time(at: datetime, meeting: Meeting) -> str:
+    """Format a time in the time zone of a meeting, e.g. « 18 h 36 »."""
+    return format_time(at.astimezone(ZoneInfo(meeting.time_zone)).time())

@@ -1,0 +1,51 @@
+"""Define the tables of signed documents and minute book seals."""
+
+from datetime import date, datetime
+
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.meetings.minute_book.rules import SealKind
+
+
+class SignedDocument(Record):
+    """Store signed minutes or an erratum: canonical content and the fingerprint printed on the PDF.
+
+    ``previous`` is the fingerprint of the document signed before; ``after_seal`` is the last minute book number at
+    signing time.
+    """
+
+    __tablename__ = "signed_paper"
+    __extra__ = (UniqueConstraint("previous"),)
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    kind: Mapped[SealKind] = mapped_column(EnumType(SealKind), default=SealKind.MINUTES)
+    signed_on: Mapped[date]
+    after_seal: Mapped[int] = mapped_column(default=0)
+    content: Mapped[str] = mapped_column(Text)
+    previous: Mapped[str] = mapped_column(default="")
+    fingerprint: Mapped[str]
+    pdf_digest: Mapped[str]
+
+
+class Seal(Record):
+    """Store one numbered entry of the minute book, chained to the previous one (AG-36).
+
+    ``fingerprint`` is the SHA-256 of the previous fingerprint and the content; ``pdf_digest`` is that of the archived
+    PDF.
+    """
+
+    __tablename__ = "seal"
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("fingerprint"))
+
+    number: Mapped[int]
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    kind: Mapped[SealKind] = mapped_column(EnumType(SealKind), default=SealKind.MINUTES)
+    title: Mapped[str]
+    content: Mapped[str] = mapped_column(Text)
+    previous: Mapped[str] = mapped_column(default="")
+    fingerprint: Mapped[str]
+    pdf_digest: Mapped[str] = mapped_column(default="")
+    sealed_at: Mapped[datetime] = mapped_column(UtcDateTime)

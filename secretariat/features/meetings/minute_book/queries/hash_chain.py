@@ -1,0 +1,85 @@
+"""Load the chains of signed and sealed documents with the current data to verify them against."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from functools import cache
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.attachments import attachment
+from secretariat.db.change_journal import journal_change, load_row_changes
+from secretariat.features.association import queries as association_queries
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
+
+
+def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[ChainLink, ...]]:
+    """Load the hash chains to verify, as ``(seals by number, signed documents in signing order)``."""
+    zone = ZoneInfo(association_queries.load_time_zone(session))
+
+    @cache
+    def load_snapshot(meeting_id: int) -> dict[str, Any]:
+        return build_meeting_snapshot(session, session.get_one(Meeting, meeting_id))
+
+    @cache
+    def hash_attachment(digest: str) -> str:
+        content = session.scalar(select(attachment.c.content).where(attachment.c.digest == digest))
+        return "" if content is None else hashlib.sha256(bytes(content)).hexdigest()
+
+    def build_link(document: Seal | SignedDocument, number: int, stated: dict[str, Any]) -> ChainLink:
+        meeting = session.get_one(Meeting, document.meeting_id)
+        state = meeting.minutes_state
+        is_intact = compute_chain_fingerprint(document.previous, document.content) == document.fingerprint
+        annexes = json.loads(document.content).get("annexes", ()) if is_intact else ()
+        return copy_fields(
+            ChainLink,
+            document,
+            number=number,
+            meeting=f"{meeting.title}, {meeting.reference}",
+            pdf_found=hash_attachment(document.pdf_digest),
+            stated={"kind": document.kind.value, "meeting_id": document.meeting_id, **stated},
+            facts=load_snapshot(meeting.id) if document.kind is SealKind.MINUTES else None,
+            is_marked=state is MinutesState.SEALED if isinstance(document, Seal) else state in LOCKED_MINUTES,
+            has_annexes=all(hash_attachment(digest) == digest for digest in annexes),
+        )
+
+    seals = []
+    for seal in session.scalars(select(Seal).order_by(Seal.number)).all():
+        sealed_on = seal.sealed_at.astimezone(zone).date().isoformat()
+        seals.append(
+            build_link(seal, seal.number, {"number": seal.number, "title": seal.title, "sealed_on": sealed_on})
+        )
+    numbers = {link.pdf_digest: link.number for link in seals}
+    signed = []
+    for document in session.scalars(select(SignedDocument).order_by(SignedDocument.id)).all():
+        stated = {"signed_on": document.signed_on.isoformat(), "after_seal": document.after_seal}
+        signed.append(build_link(document, numbers.get(document.pdf_digest, 0), stated))
+    return tuple(seals), tuple(signed)
+
+
+def find_missing_sealed_meeting(session: Session) -> str | None:
+    """Return the title of a meeting marked as sealed but absent from the minute book, or None."""
+    sealed = select(Seal.meeting_id).where(Seal.kind == SealKind.MINUTES)
+    query = select(Meeting.title).where(Meeting.minutes_state == MinutesState.SEALED, Meeting.id.not_in(sealed))
+    return session.scalar(query.limit(1))
+
+
+def load_undone_fingerprints(session: Session) -> set[str]:
+    """Return the fingerprints of the signatures that were undone, according to the journal."""
+    change, table = journal_change.c, SignedDocument.__tablename__
+    entries = session.scalars(select(change.entry_id).where(change.table_name == table, change.operation == "delete"))
+    row_changes = (row_change for entry_id in entries.all() for row_change in load_row_changes(session, entry_id))
+    return {
+        row_change.before["fingerprint"]
+        for row_change in row_changes
+        if row_change.table == table and row_change.operation == "delete"
+    }

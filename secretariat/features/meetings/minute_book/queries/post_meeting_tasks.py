@@ -1,0 +1,106 @@
+"""Load the tasks left after minutes are signed: declaration, rule updates, mailing and decisions."""
+
+from __future__ import annotations
+
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.models import Declaration
+from secretariat.features.committees.queries.officers_and_declarations import load_officers_change
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
+from secretariat.features.mail.queries import load_previous_messages
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.decisions.queries import load_decision_rows
+from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
+from secretariat.features.meetings.minute_book.rules.amended_articles import parse_article_numbers
+from secretariat.features.meetings.minutes.documents import build_minutes_signatories
+from secretariat.features.meetings.minutes.queries import load_meeting_facts
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries import electoral_roll
+from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
+from secretariat.features.meetings.rows import RecipientRow
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.text.letter_templates import MINUTES
+from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+
+_DECLARABLE_SUBJECTS = (
+    AgendaSubject.STATUTES,
+    AgendaSubject.ELECTION,
+    AgendaSubject.RATIFICATION,
+    AgendaSubject.DISSOLUTION,
+    AgendaSubject.FORMALITIES,
+)
+
+
+def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: AgendaSubject) -> list[Resolution]:
+    """Load the adopted resolutions on some subjects, by default those to declare to the prefecture."""
+    query = (
+        select(Resolution, MeetingAgendaItem.subject)
+        .outerjoin(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
+        .where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
+    )
+    return [
+        resolution
+        for resolution, subject in session.execute(query.order_by(Resolution.number))
+        if (guess_subject(resolution.title) if subject in (None, AgendaSubject.OTHER) else subject)
+        in (subjects or _DECLARABLE_SUBJECTS)
+    ]
+
+
+def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
+    """Load the recipients of the minutes: the parties to convene who are still members."""
+    roll = electoral_roll.load_roll_detail(
+        session, meeting, meeting_queries.load_meeting_statutes(session, meeting), today
+    )
+    return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
+
+
+def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> PostMeetingTasks:
+    """Load the tasks left after a meeting: declaration, rule updates, mailing and open decisions."""
+    day, facts = meeting.held_on, load_meeting_facts(session, meeting, now=now, today=today)
+    change = load_officers_change(session, day - timedelta(days=1), day)
+    amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES) if meeting.kind in ASSEMBLIES else []
+    must_declare = (
+        bool(amending or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION)) or not change.is_empty
+    )
+    declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
+    mandates = select(func.count(Candidate.mandate_id)).join(Election).where(Election.meeting_id == meeting.id)
+    return PostMeetingTasks(
+        signers=tuple((signatory.name, signatory.role) for signatory in build_minutes_signatories(facts)),
+        incoming_count=len(change.incoming),
+        has_other_officers=not change.is_empty,
+        amending=tuple(resolution.number for resolution in amending),
+        articles=_find_outdated_articles(session, amending, day),
+        deadline=compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)
+        if must_declare
+        else None,
+        declared_on=session.scalar(declared_on),
+        reader_count=len(load_minutes_recipients(session, meeting, today)),
+        sent_count=len(load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting.id, today)),
+        has_votes=any(item.resolutions or item.elections for item in facts.all_items),
+        mandate_count=session.scalar(mandates) or 0,
+        open_decision_count=len(load_decision_rows(session, today, open_only=True, meeting_id=meeting.id)),
+    )
+
+
+def _find_outdated_articles(session: Session, amending: list[Resolution], day: date) -> tuple[str, ...]:
+    """Return the amended articles whose recorded rules all predate the meeting."""
+    rules = association_queries.load_statute_rows(session)
+    amended = [
+        article
+        for resolution in amending
+        for article in parse_article_numbers(f"{resolution.title}. {resolution.text}")
+    ]
+    if not amended:
+        return ("",) if amending and all(row.effective_on < day for row in rules) else ()
+    latest: dict[str, date] = {}
+    for rule in rules:
+        for article in parse_article_numbers(rule.article) or parse_article_numbers(f"art. {rule.article}"):
+            for whole in {article, article.replace("-", ".").partition(".")[0]}:
+                latest[whole] = max(rule.effective_on, latest.get(whole, date.min))
+    return tuple(article for article in dict.fromkeys(amended) if article in latest and latest[article] < day)

@@ -1,0 +1,129 @@
+"""Serialise a meeting for sealing, from its own tables only and never from current names."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import Table, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import to_journal_value
+from secretariat.db.model_base import Record
+from secretariat.db.statement_cache import find_record_by
+from secretariat.features.mail.models import Message
+from secretariat.features.meetings.live_meeting.models import (
+    AttendeeMovement,
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+    OfficerHandover,
+)
+from secretariat.features.meetings.models import (
+    Annex,
+    Attendance,
+    Meeting,
+    MeetingAgendaItem,
+    MeetingMinutes,
+    Roll,
+    RollLine,
+)
+from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
+from secretariat.features.meetings.voting.models import (
+    BallotMark,
+    Candidate,
+    CandidateVotes,
+    Election,
+    ElectionRound,
+    NamedVote,
+    OnlineBox,
+    OnlineVote,
+    Recusal,
+    Resolution,
+    VoteCount,
+)
+
+# (model, foreign key column, parent model); the parent is None if the key refers to the meeting.
+MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
+    (MeetingAgendaItem, "meeting_id", None),
+    (Annex, "meeting_id", None),
+    (Attendance, "meeting_id", None),
+    (Roll, "meeting_id", None),
+    (RollLine, "roll_id", Roll),
+    (Proxy, "meeting_id", None),
+    (ProxyAssignment, "proxy_id", Proxy),
+    (LiveMeeting, "meeting_id", None),
+    (OfficerHandover, "meeting_id", None),
+    (LiveMeetingPause, "meeting_id", None),
+    (AttendeeMovement, "meeting_id", None),
+    (LiveMeetingNote, "meeting_id", None),
+    (Resolution, "meeting_id", None),
+    (VoteCount, "resolution_id", Resolution),
+    (NamedVote, "resolution_id", Resolution),
+    (Recusal, "resolution_id", Resolution),
+    (OnlineVote, "meeting_id", None),
+    (OnlineBox, "online_vote_id", OnlineVote),
+    (Election, "meeting_id", None),
+    (Candidate, "election_id", Election),
+    (ElectionRound, "election_id", Election),
+)
+# Columns that still change after the meeting.
+_MUTABLE_COLUMNS = frozenset({"version", "mandate_id"})
+APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
+"""Columns of the minutes that are set after signing, and so are covered by the seal."""
+
+
+def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
+    """Return all records of a meeting as plain values by table name; convocations are only counted."""
+    facts: dict[str, Any] = {
+        "meeting": _dump_columns(meeting, exclude=frozenset({"version", "minutes_state"})),
+        "minutes": _dump_minutes(session, meeting.id),
+        "convocations": len(list(session.scalars(select_all_convocations(meeting.id, Message.id)))),
+    }
+    ids: dict[type[Record], list[int]] = {}
+    for model, column, parent in MEETING_TABLES:
+        parent_ids = [meeting.id] if parent is None else ids.get(parent, [])
+        rows = _dump_rows(session, model, column, parent_ids)
+        ids[model] = [row["id"] for row in rows]
+        facts[model.__tablename__] = rows
+    _add_last_holders(facts[Proxy.__tablename__], facts[ProxyAssignment.__tablename__])
+    rounds = ids[ElectionRound]
+    facts[CandidateVotes.__tablename__] = _dump_rows(session, CandidateVotes, "round_id", rounds)
+    facts[BallotMark.__tablename__] = sorted(
+        _dump_rows(session, BallotMark, "resolution_id", ids[Resolution])
+        + _dump_rows(session, BallotMark, "round_id", rounds),
+        key=lambda row: int(row["id"]),
+    )
+    return facts
+
+
+def _add_last_holders(proxies: list[dict[str, Any]], assignments: list[dict[str, Any]]) -> None:
+    """Copy the last assignment into each proxy row, where older seals stored it."""
+    for row in proxies:
+        last = max(
+            (assignment for assignment in assignments if assignment["proxy_id"] == row["id"]),
+            key=lambda assignment: (assignment["at"], assignment["id"]),
+            default={"holder_id": None, "at": None},
+        )
+        row["assigned_id"], row["assigned_at"] = last["holder_id"], last["at"]
+
+
+def _dump_minutes(session: Session, meeting_id: int) -> dict[str, Any] | None:
+    record = find_record_by(session, MeetingMinutes.meeting_id, meeting_id)
+    return None if record is None else _dump_columns(record, exclude=_MUTABLE_COLUMNS)
+
+
+def _dump_rows(session: Session, model: type[Record], column: str, parent_ids: list[int]) -> list[dict[str, Any]]:
+    if not parent_ids:
+        return []
+    table: Table = model.__table__  # type: ignore[assignment]
+    query = select(model).where(table.c[column].in_(parent_ids)).order_by(table.c.id)
+    return [_dump_columns(row, exclude=_MUTABLE_COLUMNS) for row in session.scalars(query)]
+
+
+def _dump_columns(row: Record, *, exclude: frozenset[str]) -> dict[str, Any]:
+    return {
+        column.name: to_journal_value(getattr(row, column.name))
+        for column in row.__table__.columns
+        if column.name not in exclude
+    }

@@ -1,0 +1,176 @@
+"""Define the read-only data about signed minutes and the minute book."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
+from secretariat.features.meetings.minute_book.rules import BrokenLink, SealKind, next_minutes_state
+from secretariat.features.meetings.minute_book.rules.printed_fingerprints import format_fingerprint_citation
+from secretariat.features.meetings.rules import MeetingState, MinutesState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SealRow:
+    """Describe a minute book entry. Fingerprints and digests are 64 hexadecimal digits.
+
+    ``printed`` is the fingerprint in the page footer: that of the signature, or of the seal for legacy entries.
+    """
+
+    id: int
+    number: int
+    kind: SealKind
+    meeting_id: int
+    reference: str
+    title: str
+    held_on: date
+    sealed_at: datetime
+    previous: str
+    fingerprint: str
+    printed: str
+    pdf_digest: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SignedDocumentRow:
+    """Describe archived minutes or an erratum, with the name and fingerprint printed on the pages.
+
+    ``number`` is the minute book number, None until sealed.
+    """
+
+    kind: SealKind
+    reference: str
+    name: str
+    signed_on: date
+    fingerprint: str
+    pdf_digest: str
+    number: int | None
+
+    @property
+    def citation(self) -> str:
+        """Return the line, with name and fingerprint, by which other documents cite this one."""
+        return format_fingerprint_citation(self.name, self.fingerprint)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ApprovingMeeting:
+    """Describe the meeting that approves minutes; ``position`` is that of the approving agenda item."""
+
+    id: int
+    kind: MeetingKind
+    title: str
+    held_on: date
+    state: MeetingState
+    position: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ApprovalRow:
+    """Hold the status of a meeting's minutes with its dates; ``documents`` starts with the minutes."""
+
+    meeting_id: int
+    state: MinutesState
+    asks_approval: bool
+    signed_on: date | None
+    approved_on: date | None
+    approving: ApprovingMeeting | None
+    documents: tuple[SignedDocumentRow, ...]
+    seals: tuple[SealRow, ...]
+
+    @property
+    def next_step(self) -> MinutesState | None:
+        """Return the next state of the minutes, or None once they are sealed."""
+        return next_minutes_state(self.state, asks_approval=self.asks_approval)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PostMeetingTasks:
+    """Describe the tasks left once the minutes of a meeting are signed.
+
+    ``deadline`` is that of the declaration (AG-38), None if there is nothing to declare. ``amending`` holds the numbers
+    of the adopted resolutions that amend the statutes. ``articles`` holds the amended articles whose rules are
+    outdated, or one empty string if the resolutions name none.
+    """
+
+    signers: tuple[tuple[str, str], ...]  # name and role
+    incoming_count: int
+    has_other_officers: bool
+    amending: tuple[int, ...]
+    articles: tuple[str, ...]
+    deadline: DeclarationDeadline | None
+    declared_on: date | None
+    reader_count: int
+    sent_count: int
+    has_votes: bool
+    mandate_count: int
+    open_decision_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FilingPack:
+    """Hold the ``(name, content)`` files for the prefecture and the bank, and notes on missing items."""
+
+    name: str
+    files: tuple[tuple[str, bytes], ...]
+    missing: tuple[str, ...]
+    has_statutes: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EvidenceCheck:
+    """Hold the result of comparing the file with a document, a typed fingerprint or the local log."""
+
+    agrees: bool
+    text: str
+    is_workstation: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinuteBookVerification:
+    """Hold the result of verifying ``count`` documents; ``broken`` is None if the chains are intact."""
+
+    count: int
+    broken: BrokenLink | None
+    evidence_checks: tuple[EvidenceCheck, ...]
+
+    @property
+    def faults(self) -> tuple[str, ...]:
+        """Return one sentence for each inconsistency found."""
+        outside = (check.text for check in self.evidence_checks if not check.agrees)
+        return (*((str(self.broken),) if self.broken else ()), *outside)
+
+    @property
+    def has_external_evidence(self) -> bool:
+        """Return whether a document or a typed fingerprint was compared, not only the local log."""
+        return any(not check.is_workstation for check in self.evidence_checks)
+
+    @property
+    def verdict(self) -> str:
+        """Return the first fault, or a sentence stating that the file is internally consistent."""
+        if self.faults:
+            return self.faults[0]
+        return ngettext(
+            "The file agrees with itself: {count} signed paper verified.",
+            "The file agrees with itself: {count} signed papers verified.",
+            self.count,
+        )
+
+    @property
+    def advice(self) -> str:
+        """Return an explanation of how much the verification proves, or of how to react to a fault."""
+        if self.broken is not None:
+            return _("Keep this file and its backups as they are, and compare with the printed register.")
+        if self.faults:
+            return _(
+                "Unless a sign was mistyped or the paper is another association’s, minutes were written again since, "
+                "or this file is an older copy. Keep the paper, this file and its backups as they are."
+            )
+        if self.has_external_evidence:
+            return _("All that was signed before that paper left is as it was; of later minutes it says nothing.")
+        return _(
+            "Whoever holds the file could have written all of it again. The proof is a paper that left before: "
+            "compare with signed minutes, a convocation, an extract or an e-mail that a member kept."
+        )

@@ -1,0 +1,302 @@
+"""Produce the minutes' PDF, certified extracts, the prefecture filing pack and the cover letters."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from mimetypes import guess_type
+from pathlib import Path
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.progress import Progress
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.unit_of_work import ReadUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.committees.documents import build_officers_list
+from secretariat.features.committees.documents.officers_list_pdf import write_officers
+from secretariat.features.committees.queries.officers_and_declarations import (
+    build_remaining_bureau_notices,
+    build_vacant_office_notices,
+    load_officers_change,
+)
+from secretariat.features.committees.rows import OfficersDiff
+from secretariat.features.mail.queries import load_previous_messages
+from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.meetings.minute_book import queries
+from secretariat.features.meetings.minute_book.documents import build_extract_source_notes
+from secretariat.features.meetings.minute_book.documents.minutes_cover_letters import MinutesLetters
+from secretariat.features.meetings.minute_book.documents.prefecture_filing_guide import build_filing_guide
+from secretariat.features.meetings.minute_book.queries.pdf_annexes import load_embedded_annexes
+from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
+    load_adopted_resolutions,
+    load_minutes_recipients,
+    load_post_meeting_tasks,
+)
+from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
+from secretariat.features.meetings.minutes.documents import build_certified_extract, build_full_minutes
+from secretariat.features.meetings.minutes.queries import load_meeting_facts
+from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_annexes
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rules import LOCKED_MINUTES
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.text.letter_templates import MINUTES
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.pdf.atomic_file_output import Target, open_pdf_output
+from secretariat.pdf.merge_and_sanitize import count_pdf_pages
+
+
+class MinutesNotSignedError(UserError):
+    """The minutes are still a draft."""
+
+
+def check_minutes_signed(meeting: Meeting) -> None:
+    """Raise ``MinutesNotSignedError`` if the minutes are still editable."""
+    if meeting.minutes_state not in LOCKED_MINUTES:
+        raise MinutesNotSignedError(
+            N_("The minutes of “{title}” are still a draft: have them signed first."), title=meeting.title
+        )
+
+
+class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
+    """Produce documents from minutes without changing the database."""
+
+    def post_meeting_tasks(self, meeting_id: int) -> PostMeetingTasks:
+        """Return the tasks left after a meeting: declaration, rule updates, mailing and open decisions."""
+        with self._store.read() as unit:
+            return self._load_tasks(unit, unit.get(Meeting, meeting_id))
+
+    def signed_document_pdf(self, document: SignedDocumentRow) -> bytes:
+        """Return the archived PDF of signed minutes or of an erratum."""
+        with self._store.read() as unit:
+            return load_attachment_content(unit.session, document.pdf_digest)
+
+    def print_minutes(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
+        """Write the minutes as PDF, using the archived file once signed; return the page count."""
+        with self._store.read() as unit:
+            content = self._get_minutes_pdf(unit, unit.get(Meeting, meeting_id), progress)
+        with open_pdf_output(target) as file:
+            file.write(content)
+        return count_pdf_pages(content)
+
+    def print_extract(
+        self,
+        meeting_id: int,
+        numbers: Sequence[int],
+        target: Target,
+        *,
+        with_elections: bool = False,
+        name: str = "",
+        quality: str = "",
+        progress: Progress | None = None,
+    ) -> int:
+        """Write a certified extract with the chosen resolutions (AG-35); return the page count.
+
+        ``name`` and ``quality`` identify the certifier, by default the default signatory or else the meeting's
+        secretary. Raises ``UserError`` if a resolution is unknown or nothing is chosen.
+        """
+        with self._store.read() as unit:
+            document = self._build_extract(unit, unit.get(Meeting, meeting_id), numbers, with_elections, name, quality)
+        if document is None:
+            raise NoSuchResolutionError(N_("Choose at least one resolution for the extract."))
+        return write_minutes(target, document, progress=progress)
+
+    def build_filing_pack(self, meeting_id: int) -> FilingPack:
+        """Build the documents that the prefecture and the bank need after a meeting, with a guide.
+
+        Raises ``MinutesNotSignedError``.
+        """
+        with self._store.read() as unit:
+            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            check_minutes_signed(meeting)
+            day, draft, tasks = (
+                meeting.held_on,
+                load_minutes_draft(session, meeting, today),
+                self._load_tasks(unit, meeting),
+            )
+            files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
+            numbers = [resolution.number for resolution in load_adopted_resolutions(session, meeting)]
+            if (extract := self._build_extract(unit, meeting, numbers, with_elections=True)) is not None:
+                files.append(
+                    (_("Certified extract") + ".pdf", _write_to_bytes(lambda file: write_minutes(file, extract)))
+                )
+            change = load_officers_change(session, day - timedelta(days=1), day)
+            missing = [
+                *build_remaining_bureau_notices(session, day),
+                *build_vacant_office_notices(session, day),
+                *_list_missing_officer_details(change),
+            ]
+            if change.incoming or change.changed or change.unchanged:
+                officers = build_officers_list(draft.association, draft.logo, change, draft.signatories)
+                files.append((f"{officers.title}.pdf", _write_to_bytes(lambda file: write_officers(file, officers))))
+            statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
+            has_statutes = statutes is not None and not (tasks.amending and statutes.effective_on < day)
+            if statutes is None:
+                missing.append(_("The statutes are not in the file: join their PDF."))
+            elif not has_statutes:
+                missing.append(_("The statutes in the file are those of before this meeting: join the updated ones."))
+            else:
+                files.append((_("Statutes") + ".pdf", load_attachment_content(session, statutes.digest)))
+        named = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
+        guide = build_filing_guide(draft, tasks, [name for name, _content in named], missing)
+        return FilingPack(
+            name=safe_file_name(_("Prefecture and bank {reference}", reference=draft.meeting.reference)),
+            files=(
+                (safe_file_name(f"00 {guide.title}.pdf"), _write_to_bytes(lambda file: write_minutes(file, guide))),
+                *named,
+            ),
+            missing=tuple(missing),
+            has_statutes=has_statutes,
+        )
+
+    def write_filing_pack(self, pack: FilingPack, parent: Path) -> Path:
+        """Write a filing pack to a new subfolder of ``parent`` and return it. Raises ``InfrastructureError``."""
+        folder = ensure_folder(find_unused_path(parent / pack.name))
+        for name, content in pack.files:
+            with write_atomically(folder / name) as file:
+                file.write_bytes(content)
+        return folder
+
+    def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:
+        """Build the mailing of signed minutes, annexes and errata to the convened members.
+
+        Recipients who already had the latest version are excluded. Raises ``MinutesNotSignedError``.
+        """
+        with self._store.read() as unit:
+            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            check_minutes_signed(meeting)
+            detail, documents = self._load_detail(unit, meeting_id), queries.load_signed_document_rows(session, meeting)
+            recipients = [
+                copy_fields(MemberAddressee, row, party_id=row.id)
+                for row in load_minutes_recipients(session, meeting, today)
+            ]
+            sent_messages = load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting_id, today)
+            since = documents[-1].signed_on if len(documents) > 1 else meeting.held_on
+            sent_messages = {key: row for key, row in sent_messages.items() if (row.sent_on or today) >= since}
+            files = {
+                f"document-{rank}": labelled_file
+                for rank, labelled_file in enumerate(self._load_signed_files(unit, meeting))
+            }
+            enclosures = [Enclosure(key=key, label=label, is_personal=False) for key, (label, _file) in files.items()]
+            marks = (*(document.citation for document in documents), queries.load_latest_citation(session))
+            return MinutesLetters(
+                **self._load_letter_fields(unit, MINUTES, recipients, attach_letter=False, annexes=enclosures),
+                title=_("Send the minutes"),
+                called=_("Minutes {reference}", reference=detail.reference),
+                subtitle=detail.title,
+                about_table=Meeting.__tablename__,
+                about_id=meeting_id,
+                stamp=documents[-1].fingerprint if documents else "",
+                addressees=tuple(
+                    build_addressee(recipient, exclusion_reason=find_already_sent_reason(sent_messages, recipient))
+                    for recipient in recipients
+                ),
+                detail=detail,
+                marks=tuple(dict.fromkeys(marks)) if documents else (),
+                documents={key: file for key, (_label, file) in files.items()},
+            )
+
+    def _load_tasks(self, unit: ReadUnit, meeting: Meeting) -> PostMeetingTasks:
+        return load_post_meeting_tasks(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+    def _load_facts(self, unit: ReadUnit, meeting: Meeting) -> MeetingFacts:
+        return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+    def _get_minutes_pdf(self, unit: ReadUnit, meeting: Meeting, progress: Progress | None = None) -> bytes:
+        if documents := queries.load_signed_document_rows(unit.session, meeting):
+            return load_attachment_content(unit.session, documents[0].pdf_digest)
+        document = build_full_minutes(
+            load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
+        )
+        document = replace(document, annexes=load_embedded_annexes(unit.session, meeting.id))
+        return _write_to_bytes(lambda file: write_minutes(file, document, progress=progress))
+
+    def _load_signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[tuple[str, MailAttachment]]:
+        """Return ``(label, file)`` for the minutes, their errata and their annexes."""
+        session = unit.session
+        files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", self._get_minutes_pdf(unit, meeting))]
+        files += [
+            (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
+            for rank, erratum in enumerate(queries.load_signed_document_rows(session, meeting)[1:], start=1)
+        ]
+        files += [
+            (
+                _("Annex {number}: {title}", number=annex.number, title=annex.title),
+                Path(annex.file_name).suffix,
+                load_attachment_content(session, annex.digest),
+            )
+            for annex in load_annexes(session, meeting.id)
+            if annex.digest
+        ]
+        return [
+            (
+                label,
+                MailAttachment(
+                    name=safe_file_name(label + suffix),
+                    content=content,
+                    media_type=guess_type(f"a{suffix}")[0] or "application/octet-stream",
+                ),
+            )
+            for label, suffix, content in files
+        ]
+
+    def _build_extract(
+        self,
+        unit: ReadUnit,
+        meeting: Meeting,
+        numbers: Sequence[int],
+        with_elections: bool,
+        name: str = "",
+        quality: str = "",
+    ) -> MinutesContent | None:
+        draft, facts = load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
+        resolutions = select_resolutions(facts, numbers)
+        elections = [
+            election for item in facts.all_items for election in item.elections if election.rounds and with_elections
+        ]
+        if not resolutions and not elections:
+            return None
+        secretary = facts.signing_secretary
+        signatory = next((row for row in draft.signatories if row.is_default), None)
+        document = build_certified_extract(
+            draft,
+            facts,
+            resolutions,
+            elections=elections,
+            notes=build_extract_source_notes(draft, queries.load_signed_document_rows(unit.session, meeting)),
+            signed_on=draft.meeting.today,
+            name=name or (signatory.name if signatory else secretary.text if secretary else ""),
+            quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),
+        )
+        return replace(document, mark=queries.load_latest_citation(unit.session))
+
+
+def _write_to_bytes(write: Callable[[io.BytesIO], object]) -> bytes:
+    write(file := io.BytesIO())
+    return file.getvalue()
+
+
+def _list_missing_officer_details(change: OfficersDiff) -> list[str]:
+    """Report officers without the profession, nationality or domicile required for filing (AG-38)."""
+    officers = (*change.incoming, *change.changed, *change.unchanged)
+    if not officers:
+        return [_("Nobody is recorded as in charge on that day: enter the board under “Bodies”.")]
+    names = [
+        f"{officer.first_name} {officer.last_name}".strip()
+        for officer in officers
+        if not (officer.profession and officer.nationality and officer.domicile)
+    ]
+    if not names:
+        return []
+    return [_("Profession, nationality or domicile is missing for: {names}.", names=format_list(names))]

@@ -1,0 +1,160 @@
+"""Verify the minute book internally and against fingerprints kept elsewhere (decision 050)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.attachments import load_attachment_content
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.meetings.minute_book import queries
+from secretariat.features.meetings.minute_book.queries import workstation_fingerprint_log
+from secretariat.features.meetings.minute_book.queries.hash_chain import (
+    find_missing_sealed_meeting,
+    load_chain_links,
+    load_undone_fingerprints,
+)
+from secretariat.features.meetings.minute_book.rows import EvidenceCheck, MinuteBookVerification
+from secretariat.features.meetings.minute_book.rules import (
+    BrokenLink,
+    ChainLink,
+    find_first_broken_link,
+    format_fingerprint,
+)
+from secretariat.features.meetings.minute_book.rules.printed_fingerprints import (
+    MIN_FINGERPRINT_DIGITS,
+    FingerprintEvidence,
+    NoFingerprintError,
+    equal_ignoring_whitespace,
+    extract_fingerprints,
+    parse_typed_fingerprint,
+)
+from secretariat.formats.text_extraction import extract_text_and_stamps
+
+
+class MinuteBookVerificationActions(BaseService):
+    """Verify the minute book without changing the database."""
+
+    def verify(self) -> BrokenLink | None:
+        """Verify the hash chains of the minutes; return the first broken link, or None if intact."""
+        with self._store.read() as unit:
+            return _find_broken_link(unit.session, *load_chain_links(unit.session))
+
+    def verify_against(
+        self, sources: Sequence[Path | str] = (), progress: Progress | None = None
+    ) -> MinuteBookVerification:
+        """Verify the minute book and compare it with this workstation's log and with external sources.
+
+        A source is the path of a PDF, e-mail or time stamp, or a fingerprint as text. Raises ``NoFingerprintError`` if
+        it has no fingerprint, and ``UserError`` if it is unreadable.
+        """
+        parsed_sources = [_read_source(source, progress) for source in sources]
+        with self._store.read() as unit:
+            session = unit.session
+            seals, signed = load_chain_links(session)
+            chain_links, broken = (*seals, *signed), _find_broken_link(session, seals, signed)
+            checks = [
+                *(
+                    _compare_source(session, chain_links, name, fingerprints, progress)
+                    for name, fingerprints in parsed_sources
+                ),
+                *_compare_local_log(session, chain_links),
+            ]
+        return MinuteBookVerification(
+            count=len({link.pdf_digest for link in chain_links}), broken=broken, evidence_checks=tuple(checks)
+        )
+
+    def record_fingerprint(self) -> None:
+        """Add the latest fingerprint of the file to this workstation's log."""
+        workstation_fingerprint_log.record_latest_fingerprint(self._store)
+
+    def reset_fingerprint_log(self) -> None:
+        """Restart this workstation's log from the current file, e.g. after restoring a backup on purpose."""
+        workstation_fingerprint_log.record_latest_fingerprint(self._store, reset=True)
+
+
+def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
+    broken = find_first_broken_link(seals, queries.count_issued_seal_numbers(session), signed)
+    if broken is None and (title := find_missing_sealed_meeting(session)) is not None:
+        message = N_("The minutes of “{title}” are marked as sealed and are not in the register.")
+        return BrokenLink(number=len(seals) + 1, reason=(message, {"title": title}))
+    return broken
+
+
+def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, list[FingerprintEvidence]]:
+    """Return the display name of a source and the fingerprints that it contains."""
+    if isinstance(source, str):
+        return _("What was typed"), [parse_typed_fingerprint(source)]
+    text = extract_text_and_stamps(source, progress)
+    fingerprints = [evidence for page in text.pages for evidence in extract_fingerprints(page)]
+    fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
+    if not fingerprints:
+        raise NoFingerprintError(
+            N_("No fingerprint can be read in “{file}”. If it is a scan, type the signs that follow “SHA-256” on it."),
+            file=source.name,
+        )
+    return _("“{file}”", file=source.name), fingerprints
+
+
+def _compare_source(
+    session: Session,
+    chain_links: Sequence[ChainLink],
+    source_name: str,
+    fingerprints: Sequence[FingerprintEvidence],
+    progress: Progress | None,
+) -> EvidenceCheck:
+    matched: list[ChainLink] = []
+    archived: dict[str, tuple[str, ...]] = {}
+    for evidence in fingerprints:
+        link = next((link for link in chain_links if link.fingerprint.startswith(evidence.fingerprint)), None)
+        if link is None:
+            return EvidenceCheck(
+                agrees=False, text=_format_unknown_fingerprint(session, source_name, evidence.fingerprint)
+            )
+        if evidence.page and link.pdf_found:
+            if link.pdf_digest not in archived:
+                archived[link.pdf_digest] = extract_text_and_stamps(
+                    load_attachment_content(session, link.pdf_digest), progress
+                ).pages
+            if not any(equal_ignoring_whitespace(evidence.page, page) for page in archived[link.pdf_digest]):
+                message = _(
+                    "{paper}: {witness} bears its fingerprint, and does not have the words of the archived PDF.",
+                    paper=link.name,
+                    witness=source_name,
+                )
+                return EvidenceCheck(agrees=False, text=message)
+        matched.append(link)
+    message = _("{witness} agrees with this file, up to: {meeting}.", witness=source_name, meeting=matched[-1].meeting)
+    return EvidenceCheck(agrees=True, text=message)
+
+
+def _format_unknown_fingerprint(session: Session, source_name: str, fingerprint: str) -> str:
+    values = {"witness": source_name, "fingerprint": format_fingerprint(fingerprint[:MIN_FINGERPRINT_DIGITS])}
+    if any(undone.startswith(fingerprint) for undone in load_undone_fingerprints(session)):
+        return _("{witness} bears the fingerprint {fingerprint}…, of a signature that was undone since.", **values)
+    return _("{witness} bears the fingerprint {fingerprint}…, which this file does not know.", **values)
+
+
+def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> Iterator[EvidenceCheck]:
+    """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
+    digest_by_fingerprint, logged = (
+        {link.fingerprint: link.pdf_digest for link in chain_links},
+        workstation_fingerprint_log.load_recorded_fingerprints(session),
+    )
+    gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
+    undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()
+    if lost := next((entry for entry in gone if entry.fingerprint not in undone), None):
+        message = _("This computer saw “{name}”, which is no longer in the file as it was.", name=lost.about)
+        yield EvidenceCheck(agrees=False, text=message, is_workstation=True)
+    elif logged:
+        yield EvidenceCheck(
+            agrees=True, text=_("What this computer saw of it before is still there."), is_workstation=True
+        )
+        for entry in gone:
+            yield EvidenceCheck(
+                agrees=True, text=_("“{name}” was undone since.", name=entry.about), is_workstation=True
+            )

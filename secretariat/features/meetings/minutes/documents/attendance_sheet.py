@@ -1,0 +1,358 @@
+"""Build the attendance sheet: blank for signing before the meeting, filled in after it (AG-32)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NO_BREAK, NOTHING, format_list, format_time, format_time_range
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_attendance_document
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.minutes.documents import build_minutes_signatories
+from secretariat.features.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
+from secretariat.features.meetings.minutes.queries.presence_and_proxy_periods import (
+    MeetingTimeSpan,
+    ProxyPeriod,
+    compute_presence_spans,
+    compute_proxy_periods,
+)
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
+from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus
+from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.text import capitalise_first, format_vote_count, join_clauses
+from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
+
+_ABSENCE_HEADINGS = {AttendanceStatus.EXCUSED: N_("Excused members"), AttendanceStatus.ABSENT: N_("Absent members")}
+
+
+def build_attendance_sheet(
+    draft: MinutesDraft, detail: LiveMeetingDetail, facts: MeetingFacts, timeline: AttendanceTimeline
+) -> AttendanceSheetContent:
+    """Build a meeting's attendance sheet, with each proxy listed on its holder's line.
+
+    People who neither vote nor count for the quorum sign in a separate section. Once the meeting is opened with
+    recorded arrivals, votes and totals are those of the opening, and each line notes later changes.
+    """
+    base_document = replace(
+        build_attendance_document(draft),
+        signatories=build_minutes_signatories(facts),
+        connections=_list_remote_connections(detail, timeline),
+    )
+    if detail.opened_at is not None and detail.movements:
+        return _FilledAttendanceBuilder(draft, detail, timeline, detail.opened_at).build(base_document)
+    rows = _build_signing_rows(draft, detail, timeline)
+    return replace(
+        base_document,
+        rows=tuple(row for elector, row in zip(detail.electors, rows, strict=True) if detail.is_counted(elector)),
+        non_voters=tuple(
+            row for elector, row in zip(detail.electors, rows, strict=True) if not detail.is_counted(elector)
+        ),
+    )
+
+
+def _build_signing_rows(
+    draft: MinutesDraft, detail: LiveMeetingDetail, timeline: AttendanceTimeline
+) -> tuple[AttendanceSheetRow, ...]:
+    names = {elector.party_id: elector.name for elector in detail.electors}
+    votes = {elector.party_id: elector.votes for elector in detail.electors if elector.may_vote}
+    titles = {row.party_id: row.title for row in draft.attendance}
+    givers_by_holder: dict[int, list[int]] = {}
+    holder_by_giver: dict[int, int] = {}
+    for judged in detail.snapshot().evaluated_proxies:
+        if judged.standing in VALID_PROXY_STATUSES and judged.holder_id is not None:
+            givers_by_holder.setdefault(judged.holder_id, []).append(judged.giver_id)
+            holder_by_giver[judged.giver_id] = judged.holder_id
+    remote = compute_presence_spans(detail, ParticipationMode.REMOTE)
+
+    def note(party_id: int) -> str:
+        if party_id in holder_by_giver:
+            return _("represented by {name}", name=names.get(holder_by_giver[party_id], ""))
+        if party_id in remote:
+            return _("remote, {hours}", hours=_format_time_spans(remote[party_id], detail, timeline))
+        return ""
+
+    return tuple(
+        AttendanceSheetRow(
+            number=elector.number,
+            name=elector.name,
+            detail=_format_row_detail(elector, detail, titles.get(elector.party_id, "")),
+            votes=str(elector.votes + sum(votes.get(giver, 0) for giver in givers_by_holder.get(elector.party_id, ())))
+            if elector.may_vote
+            else NOTHING,
+            note=note(elector.party_id),
+            proxies=_format_proxies(
+                [_describe_giver(detail, giver, names) for giver in givers_by_holder.get(elector.party_id, ())]
+            ),
+        )
+        for elector in detail.electors
+    )
+
+
+class _FilledAttendanceBuilder:
+    """Build the attendance sheet of a meeting that was opened."""
+
+    def __init__(
+        self, draft: MinutesDraft, detail: LiveMeetingDetail, timeline: AttendanceTimeline, opened_at: datetime
+    ) -> None:
+        self._detail, self._timeline, self._opened_at = detail, timeline, opened_at
+        self._opening = detail.snapshot(opened_at)
+        self._members = [elector for elector in detail.electors if detail.is_counted(elector)]
+        self._names = {elector.party_id: elector.name for elector in detail.electors}
+        self._votes = {elector.party_id: elector.votes for elector in detail.electors}
+        self._attendance_rows = {row.party_id: row for row in draft.attendance}
+        self._room, self._remote = (
+            self._drop_spans_before_opening(compute_presence_spans(detail, mode))
+            for mode in (ParticipationMode.ROOM, ParticipationMode.REMOTE)
+        )
+        self._proxy_periods = compute_proxy_periods(detail, opened_at)
+        ids = {member.party_id for member in self._members}
+        self._came = (self._room.keys() | self._remote.keys()) & ids
+        self._represented = {period.giver_id for period in self._proxy_periods} & ids - self._came
+
+    def build(self, base_document: AttendanceSheetContent) -> AttendanceSheetContent:
+        """Fill in the attendance sheet's rows and matching totals."""
+        opened = _(
+            "The votes are those of the opening, at {hour}; who came or went later has the hours beside the name.",
+            hour=self._format_time(self._opened_at),
+        )
+        missing = self._find_absentees()
+        attendee_ids = self._room.keys() | self._remote.keys()
+        is_over = self._detail.closed_at is not None
+        came = len(self._came - self._opening.all_present.keys())
+        represented = len(self._represented - self._opening.all_represented.keys())
+        return replace(
+            base_document,
+            facts=(*base_document.facts, opened),
+            rows=tuple(self._build_row(member) for member in self._members if member.party_id not in missing),
+            non_voters=tuple(
+                self._build_row(elector)
+                for elector in self._detail.electors
+                if not self._detail.is_counted(elector) and (elector.party_id in attendee_ids or not is_over)
+            ),
+            missing=tuple(
+                (_(label), tuple(member.name for member in self._members if missing.get(member.party_id) is presence))
+                for presence, label in _ABSENCE_HEADINGS.items()
+                if presence in missing.values()
+            ),
+            spare_line_count=0 if is_over else base_document.spare_line_count,
+            totals=_build_totals(self._opening, came, represented),
+            certification=self._format_certification(came, represented),
+        )
+
+    def _build_row(self, elector: Elector) -> AttendanceSheetRow:
+        party_id = elector.party_id
+        is_in_room = party_id in self._room
+        # People in the room sign, so their note must leave the signature box free.
+        note = join_clauses(self._describe_presence(party_id))
+        attendance = self._attendance_rows.get(party_id)
+        return AttendanceSheetRow(
+            number=elector.number,
+            name=elector.name,
+            detail=_format_row_detail(elector, self._detail, attendance.title if attendance else ""),
+            votes=str(self._opening.votes_of(party_id)) if party_id in self._opening.present else NOTHING,
+            note="" if is_in_room else note,
+            proxies=_format_proxies(self._describe_held_proxies(party_id)),
+            hours=capitalise_first(note) if is_in_room else "",
+        )
+
+    def _describe_presence(self, party_id: int) -> list[str]:
+        """Describe a party's presence and representation in time order, with the votes of a late arrival."""
+        proxy_notes = [
+            (period.span.start, self._describe_representation(period))
+            for period in self._proxy_periods
+            if period.giver_id == party_id
+        ]
+        presence_notes = []
+        if party_id in self._room and not self._covers_whole_meeting(self._room[party_id]):
+            spans = self._room[party_id]
+            presence_notes.append((spans[0].start, _("in the room, {hours}", hours=self._format_spans(spans))))
+        if party_id in self._remote:
+            spans = self._remote[party_id]
+            presence_notes.append((spans[0].start, _("remote, {hours}", hours=self._format_spans(spans))))
+        if presence_notes and party_id in self._opening.electors.keys() - self._opening.present.keys():
+            start, text = min(presence_notes)
+            presence_notes[presence_notes.index((start, text))] = (
+                start,
+                _append_votes(text, self._count_votes_at(party_id, start)),
+            )
+        elif party_id in self._represented - self._opening.all_represented.keys():
+            proxy_notes[0] = (proxy_notes[0][0], _append_votes(proxy_notes[0][1], self._votes[party_id]))
+        return [text for _start, text in sorted(proxy_notes + presence_notes)]
+
+    def _count_votes_at(self, party_id: int, at: datetime) -> int:
+        """Count an attendee's own votes and valid proxies at an instant."""
+        periods = [period for period in self._proxy_periods if period.holder_id == party_id and period.span.covers(at)]
+        return sum(self._votes[voter_id] for voter_id in (party_id, *(period.giver_id for period in periods)))
+
+    def _find_absentees(self) -> dict[int, AttendanceStatus]:
+        """Map members neither present nor represented to excused or absent; empty before the closing."""
+        if self._detail.closed_at is None:
+            return {}
+        presences = {party_id: row.presence for party_id, row in self._attendance_rows.items()}
+        away = {member.party_id for member in self._members} - self._came - self._represented
+        return {
+            id_: AttendanceStatus.EXCUSED if presences.get(id_) is AttendanceStatus.EXCUSED else AttendanceStatus.ABSENT
+            for id_ in away
+        }
+
+    def _describe_representation(self, period: ProxyPeriod) -> str:
+        name = self._names.get(period.holder_id, "")
+        if self._covers_whole_meeting([period.span]):
+            return _("represented by {name}", name=name)
+        return _("represented by {name}, {hours}", name=name, hours=self._format_spans([period.span]))
+
+    def _describe_held_proxies(self, holder_id: int) -> list[str]:
+        """Describe each proxy of a holder, e.g. « de Mme A (caduc à 15 h 40) »."""
+        notes_by_giver: dict[int, list[str]] = {}
+        for period in self._proxy_periods:
+            if period.holder_id == holder_id:
+                notes_by_giver.setdefault(period.giver_id, []).extend(self._describe_proxy_period(period))
+        return [_describe_giver(self._detail, giver, self._names, notes) for giver, notes in notes_by_giver.items()]
+
+    def _describe_proxy_period(self, period: ProxyPeriod) -> list[str]:
+        notes = []
+        if period.span.start > self._opened_at:
+            notes.append(pgettext("proxy", "from {hour}", hour=self._format_time(period.span.start)))
+        if period.span.end is not None:
+            hour = self._format_time(period.span.end)
+            if period.ending is ProxyStatus.FALLEN:
+                notes.append(pgettext("proxy", "fell at {hour}", hour=hour))
+            elif period.ending is ProxyStatus.LAPSED:
+                notes.append(pgettext("proxy", "lapsed at {hour}", hour=hour))
+            else:
+                notes.append(pgettext("proxy", "until {hour}", hour=hour))
+        return notes
+
+    def _format_certification(self, came: int, represented: int) -> str:
+        """Format the sentence that certifies the attendance at the opening and afterwards (13.6)."""
+        moment = self._opening
+        present = ngettext("one member present", "{count} members present", len(moment.all_present))
+        parts = [present if moment.all_present else _("no member present")]
+        remote = sum(mode is ParticipationMode.REMOTE for mode in moment.all_present.values())
+        if remote:
+            parts[0] = _("{present} ({count} of them remotely)", present=parts[0], count=remote)
+        if moment.all_represented:
+            parts.append(ngettext("one member represented", "{count} members represented", len(moment.all_represented)))
+        people = format_list(parts)
+        later = []
+        if came:
+            later.append(ngettext("one member who came later", "{count} members who came later", came))
+        if represented:
+            later.append(ngettext("one member represented later", "{count} members represented later", represented))
+        total = sum(member.votes for member in self._members)
+        values = {"people": people, "votes": format_vote_count(moment.votes), "total": total}
+        if not later:
+            return _(
+                "This attendance sheet, which shows {people} at the opening of the sitting, that is {votes} of {total},"
+                " is certified true by the officers of the meeting.",
+                **values,
+            )
+        return _(
+            "This attendance sheet, which shows {people} at the opening of the sitting, that is {votes} of {total},"
+            " then {later}, is certified true by the officers of the meeting.",
+            later=format_list(later),
+            **values,
+        )
+
+    def _drop_spans_before_opening(
+        self, times: Mapping[int, list[MeetingTimeSpan]]
+    ) -> dict[int, list[MeetingTimeSpan]]:
+        remaining = {
+            party_id: [span for span in spans if span.end is None or span.end > self._opened_at]
+            for party_id, spans in times.items()
+        }
+        return {party_id: spans for party_id, spans in remaining.items() if spans}
+
+    def _covers_whole_meeting(self, spans: Sequence[MeetingTimeSpan]) -> bool:
+        closed_at = self._detail.closed_at
+        end = spans[-1].end
+        has_end = end is not None and (closed_at is None or end < closed_at)
+        return len(spans) == 1 and spans[0].start <= self._opened_at and not has_end
+
+    def _format_spans(self, spans: Sequence[MeetingTimeSpan]) -> str:
+        return _format_time_spans(spans, self._detail, self._timeline)
+
+    def _format_time(self, at: datetime) -> str:
+        return format_time(self._timeline.to_local_time(at))
+
+
+def _append_votes(text: str, votes: int) -> str:
+    return f"{text} ({format_vote_count(votes)})"
+
+
+def _format_time_spans(
+    spans: Sequence[MeetingTimeSpan], detail: LiveMeetingDetail, timeline: AttendanceTimeline
+) -> str:
+    """Format time spans, e.g. « 15 h 05 – 15 h 10, 15 h 12 – 16 h », omitting an unknown end."""
+    ends = [span.end or detail.closed_at for span in spans]
+    ranges = [
+        format_time_range(timeline.to_local_time(span.start), timeline.to_local_time(end) if end else None)
+        for span, end in zip(spans, ends, strict=True)
+    ]
+    return ", ".join(text.replace(" ", NO_BREAK) for text in ranges)
+
+
+def _list_remote_connections(
+    detail: LiveMeetingDetail, timeline: AttendanceTimeline
+) -> tuple[tuple[str, str, str], ...]:
+    """List (name, connection times, disconnection times) for each remote voter."""
+    names = {elector.party_id: elector.name for elector in detail.electors if detail.is_counted(elector)}
+    order = {elector.party_id: elector.sort_key for elector in detail.electors}
+
+    def hours(instants: Iterable[datetime | None]) -> str:
+        return ", ".join(format_time(timeline.to_local_time(at)) for at in instants if at is not None)
+
+    return tuple(
+        (
+            names[party_id],
+            hours(span.start for span in spans),
+            hours(span.end or detail.closed_at for span in spans),
+        )
+        for party_id, spans in sorted(
+            (
+                (id_, spans)
+                for id_, spans in compute_presence_spans(detail, ParticipationMode.REMOTE).items()
+                if id_ in names
+            ),
+            key=lambda pair: (order[pair[0]], pair[0]),
+        )
+    )
+
+
+def _format_row_detail(elector: Elector, detail: LiveMeetingDetail, title: str) -> str:
+    if detail.meeting.kind not in ASSEMBLIES:
+        return ", ".join(part for part in (title, elector.representative) if part)
+    attendee = next((row.person for row in reversed(detail.movements) if row.party_id == elector.party_id), "")
+    return attendee or elector.representative
+
+
+def _describe_giver(
+    detail: LiveMeetingDetail, giver_id: int, names: Mapping[int, str], notes: Sequence[str] = ()
+) -> str:
+    if giver_id in detail.non_voter_ids:
+        notes = [_("without the right to vote"), *notes]
+    return prefix_with_of(names.get(giver_id, "")) + (f" ({', '.join(notes)})" if notes else "")
+
+
+def _format_proxies(givers: Sequence[str]) -> str:
+    if not givers:
+        return ""
+    return ngettext("Proxy {of_names}", "Proxies {of_names}", len(givers), of_names=format_list(givers))
+
+
+def _build_totals(opening: PresenceSnapshot, came: int, represented: int) -> tuple[tuple[str, str], ...]:
+    room = sum(mode is ParticipationMode.ROOM for mode in opening.all_present.values())
+    later = ((pgettext("total", "Came later"), came), (pgettext("total", "Represented later"), represented))
+    return (
+        (pgettext("total", "Present at the opening"), str(room)),
+        (pgettext("total", "Remote at the opening"), str(len(opening.all_present) - room)),
+        (pgettext("total", "Represented at the opening"), str(len(opening.all_represented))),
+        (pgettext("total", "Votes at the opening"), str(opening.votes)),
+        *((label, str(count)) for label, count in later if count),
+    )

@@ -1,0 +1,333 @@
+"""Load the records of a meeting that its minutes are generated from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.statement_cache import load_records_by
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.rules import ASSEMBLIES, Statutes
+from secretariat.features.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.decisions import queries as decision_queries
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
+from secretariat.features.meetings.minutes.queries.participant_names import (
+    ParticipantNames,
+    build_surname_sort_key,
+    format_presenter,
+)
+from secretariat.features.meetings.minutes.queries.resolutions_and_elections import VoteFactsLoader
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    AnnexFact,
+    AttendanceFact,
+    DecisionFact,
+    HeldProxiesFact,
+    ItemFact,
+    MeetingFacts,
+    NoteFact,
+    PauseFact,
+    QuorumFact,
+)
+from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, prefix_with_to
+from secretariat.features.meetings.models import Annex, Attendance, Meeting
+from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures
+from secretariat.features.meetings.voting.queries import (
+    add_advance_voters,
+    load_advance_voter_ids,
+    load_imported_voters,
+)
+from secretariat.features.meetings.voting.queries.evoting_imports import (
+    describe_vote_imports,
+    load_voters_imported_after,
+)
+from secretariat.features.members.rules import Channel
+
+
+def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
+    """Load all the data for a meeting's minutes. Proclaimed votes use their stored figures."""
+    association = association_queries.load_association_detail(session)
+    detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today, reads_codes=False)
+    detail = add_advance_voters(session, detail)
+    names = ParticipantNames(session, detail)
+    timeline = AttendanceTimeline(detail, names)
+    minutes = meeting_queries.load_minutes_row(session, meeting.id)
+    late_voter_ids = load_voters_imported_after(session, meeting.id, detail.opened_at)
+    opening_detail = replace(detail, advance=detail.advance - late_voter_ids)
+    opening = opening_detail.snapshot(detail.opened_at) if detail.opened_at is not None and detail.movements else None
+    attended = list(meeting_queries.load_attendance_records(session, meeting.id))
+    quorum = count_quorum(detail.figures, detail.statutes, opening, attended)
+    votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
+    since, until = detail.opened_at or now, detail.closed_at or now
+    instants = {note.id: note.at if since <= note.at <= until else None for note in detail.notes}
+
+    def build_notes(item_id: int | None) -> tuple[NoteFact, ...]:
+        return tuple(
+            NoteFact(id=note.id, text=note.text, instant=instants[note.id])
+            for note in detail.notes
+            if note.agenda_item_id == item_id and note.text
+        )
+
+    items = tuple(
+        ItemFact(
+            id=row.id,
+            number=row.position,
+            title=row.title,
+            presenter=format_presenter(names, row.presenter),
+            is_late=row.is_late and meeting.convened_on is not None,
+            announced_on=row.announced_on,
+            last_sending_on=detail.meeting.sending.adding_until,
+            part=part,
+            notes=build_notes(row.id),
+            resolutions=votes.get_item_resolutions(row.id),
+            elections=votes.get_item_elections(row.id),
+        )
+        for row, part in zip(
+            detail.meeting.agenda,
+            [item.part for item in meeting_queries.load_agenda_records(session, meeting.id)],
+            strict=True,
+        )
+    )
+    days, channels = _load_convocation_dates(session, meeting)
+    first, last = detail.officers[0], detail.officers[-1]
+    has_successor = len(detail.officers) > 1
+    # The saved minutes name their signer, who also chaired the opening unless somebody took over.
+    typed_chair = names.format_typed_name(first.chaired_by or ("" if has_successor else minutes.chaired_by))
+    has_failed = meeting.state is MeetingState.QUORUM_FAILED
+    attendance = _build_attendance(
+        detail, names, opening, attended, load_advance_voter_ids(session, meeting.id) - late_voter_ids
+    )
+    return copy_fields(
+        MeetingFacts,
+        meeting,
+        association=association.name,
+        seat=format_registered_address(association)
+        if association.street or association.locality
+        else prefix_with_to(association.city),
+        body=detail.meeting.body,
+        place=detail.meeting.place,
+        is_remote_possible=bool(meeting.video_link),
+        failed_on=meeting_queries.find_failed_quorum_date(session, meeting),
+        convened_on=days,
+        last_sending_on=None if detail.meeting.sending.is_advised else detail.meeting.sending.last_on,
+        channels=channels,
+        documents=detail.meeting.attached_titles,
+        agenda=tuple(item.title for item in detail.meeting.agenda),
+        opened_at=timeline.to_local_time(detail.opened_at) if detail.opened_at else None,
+        closed_at=timeline.to_local_time(detail.closed_at) if detail.closed_at else meeting.ends if attended else None,
+        chair=typed_chair or names.format_chair(first),
+        secretary=names.format_typed_name(first.secretary or last.secretary or minutes.secretary),
+        tellers=", ".join(
+            teller.text for name in detail.tellers.split(", ") if (teller := names.format_typed_name(name))
+        ),
+        attendance=_add_imported_voters(attendance, names, load_imported_voters(session, meeting.id)),
+        online=describe_vote_imports(session, meeting, detail.closed_at),
+        quorum=quorum,
+        is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
+        has_failed=has_failed,
+        notes=build_notes(None),
+        items=items,
+        off_agenda_item=_build_off_agenda_item(votes),
+        pauses=tuple(
+            PauseFact(
+                id=pause.id,
+                instant=pause.from_at,
+                from_at=timeline.to_local_time(pause.from_at),
+                to_at=timeline.to_local_time(pause.to_at) if pause.to_at else None,
+            )
+            for pause in detail.pauses
+        ),
+        last_movements=timeline.pop_movements_until(detail.closed_at, is_vote=False),
+        decisions=tuple(
+            copy_fields(DecisionFact, row)
+            for row in sorted(
+                decision_queries.load_decision_rows(session, today, meeting_id=meeting.id),
+                key=lambda row: row.reference,
+            )
+        ),
+        last_chair=names.format_chair(last) if has_successor else None,
+        last_secretary=names.format_typed_name(last.secretary) if has_successor else None,
+        annexes=load_annexes(session, meeting.id),
+    )
+
+
+def load_annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
+    """Load the files attached to a meeting's minutes, numbered from 1."""
+    records = load_records_by(session, Annex.meeting_id, meeting_id)
+    return tuple(copy_fields(AnnexFact, annex, number=number) for number, annex in enumerate(records, start=1))
+
+
+def _build_off_agenda_item(votes: VoteFactsLoader) -> ItemFact | None:
+    """Group the votes that belong to no agenda item into a last item; None if there are none."""
+    resolutions, elections = votes.get_item_resolutions(None), votes.get_item_elections(None)
+    if not resolutions and not elections:
+        return None
+    return ItemFact(number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections)
+
+
+def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:
+    """Return whether the user recorded that the statutes set no quorum; no answer does not count.
+
+    The previous date is checked too: a quorum in force from the meeting's date was adopted at that meeting.
+    """
+    recorded = association_queries.load_statute_rows(session)
+    return any(
+        "quorum" in select_rules_in_force(recorded, meeting.kind, day)
+        and resolve_statutes(recorded, meeting.kind, day).quorum is None
+        for day in (meeting.held_on, meeting.held_on - timedelta(days=1))
+    )
+
+
+def count_quorum(
+    figures: QuorumFigures, statutes: Statutes, opening: PresenceSnapshot | None, attended: Iterable[Attendance]
+) -> QuorumFact | None:
+    """Return the quorum at the opening or, without one, from the attendance list; None if it is empty."""
+    common = copy_fields(QuorumFact, figures, room=0, remote=0, represented=0, counted=0, is_reached=False)
+    if opening is not None:
+        quorum = opening.quorum
+        return replace(
+            common,
+            room=quorum.room,
+            remote=quorum.remote,
+            represented=quorum.represented,
+            advance=quorum.advance,
+            counted=quorum.counted,
+            is_reached=quorum.is_reached,
+        )
+    weights = dict.fromkeys(AttendanceStatus, 0)
+    for row in attended:
+        weights[row.presence] += figures.weigh(row.party_id, row.votes)
+    if not any(
+        weights[presence]
+        for presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+    ):
+        return None
+    counted = weights[AttendanceStatus.PRESENT]
+    counted += weights[AttendanceStatus.REMOTE] if statutes.quorum_counts_remote else 0
+    counted += weights[AttendanceStatus.REPRESENTED] if statutes.quorum_counts_represented else 0
+    return replace(
+        common,
+        room=weights[AttendanceStatus.PRESENT],
+        remote=weights[AttendanceStatus.REMOTE],
+        represented=weights[AttendanceStatus.REPRESENTED],
+        counted=counted,
+        is_reached=figures.threshold is None or counted >= figures.threshold,
+    )
+
+
+def _build_attendance(
+    detail: LiveMeetingDetail,
+    names: ParticipantNames,
+    opening: PresenceSnapshot | None,
+    attended: Iterable[Attendance],
+    in_advance: frozenset[int],
+) -> AttendanceFact:
+    lists_names = detail.meeting.kind not in ASSEMBLIES
+    rows = list(attended)
+    members = {elector.party_id for elector in detail.electors if detail.is_counted(elector)}
+
+    def list_member_ids(*presences: AttendanceStatus) -> list[int]:
+        return [row.party_id for row in rows if row.presence in presences and row.party_id in members]
+
+    others = [
+        row
+        for row in rows
+        if row.party_id not in members and row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    ]
+    came = {row.party_id for row in detail.movements}
+    listed_guests = [row for row in others if lists_names or row.party_id not in came]
+    guests = tuple(
+        FormattedName(text=", ".join(filter(None, (row.name, row.title, row.organisation)))) for row in listed_guests
+    )
+    checked_in = came.intersection(row.party_id for row in others).union(
+        opening.guests.keys() - members if opening else ()
+    )
+    guests += names.format_parties(checked_in.difference(row.party_id for row in listed_guests))
+    if opening is None:
+        room, remote = list_member_ids(AttendanceStatus.PRESENT), list_member_ids(AttendanceStatus.REMOTE)
+        represented, proxies = list_member_ids(AttendanceStatus.REPRESENTED), _group_listed_proxies(rows, names)
+    else:
+        room = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.ROOM]
+        remote = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.REMOTE]
+        represented = list(opening.all_represented)
+        proxies = tuple(
+            HeldProxiesFact(
+                holder=names.format_party(holder),
+                givers=names.format_parties(giver for giver in represented if opening.all_represented[giver] == holder),
+            )
+            for holder in names.sort_ids(set(opening.all_represented.values()))
+        )
+    excused = list_member_ids(AttendanceStatus.EXCUSED)
+    attending = {*room, *remote, *represented}
+    advance = (in_advance & members) - attending
+    excused = [party_id for party_id in excused if party_id not in attending | advance]
+    absent = members - attending - advance - set(excused)
+    return AttendanceFact(
+        room=names.format_parties(room),
+        remote=names.format_parties(remote),
+        represented=names.format_parties(represented),
+        excused=names.format_parties(excused),
+        advance=names.format_parties(advance),
+        absent=names.format_parties(absent),
+        guests=guests,
+        pouvoirs=proxies,
+        lists_names=lists_names,
+        without_vote=0
+        if detail.figures.counts_votes or detail.non_voter_ids
+        else detail.figures.base - detail.figures.voter_count,
+        non_voter_count=len(attending & detail.non_voter_ids),
+    )
+
+
+def _add_imported_voters(
+    attendance: AttendanceFact, names: ParticipantNames, cast: set[tuple[int, int]]
+) -> AttendanceFact:
+    """Add imported voters to the attendance; ``cast`` holds (party id, caster's id) pairs."""
+    givers_by_holder: dict[int, list[int]] = {}
+    for party_id, by in cast:
+        if party_id != by:
+            givers_by_holder.setdefault(by, []).append(party_id)
+    proxies = tuple(
+        HeldProxiesFact(holder=names.format_party(by), givers=names.format_parties(givers_by_holder[by]))
+        for by in names.sort_ids(givers_by_holder)
+    )
+    return replace(
+        attendance, imported_voters=names.format_parties({party_id for party_id, _by in cast}), imported_proxies=proxies
+    )
+
+
+def _group_listed_proxies(rows: Iterable[Attendance], names: ParticipantNames) -> tuple[HeldProxiesFact, ...]:
+    """Group proxies by the holder's typed name, for attendance entered after the meeting."""
+    givers_by_holder: dict[str, list[int]] = {}
+    for row in rows:
+        if row.presence is AttendanceStatus.REPRESENTED and row.represented_by and row.party_id is not None:
+            givers_by_holder.setdefault(row.represented_by, []).append(row.party_id)
+    return tuple(
+        HeldProxiesFact(
+            holder=names.format_typed_name(holder) or FormattedName(text=holder), givers=names.format_parties(givers)
+        )
+        for holder, givers in sorted(givers_by_holder.items(), key=lambda pair: build_surname_sort_key(pair[0]))
+    )
+
+
+def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[date, ...], tuple[Channel, ...]]:
+    """Load the (dates, channels) of the convocations sent, falling back to the convening date."""
+    query = select_current_convocations(meeting.id, Message.sent_on, Message.channel).where(
+        Mailing.is_erratum.is_(False), Message.sent_on.is_not(None)
+    )
+    rows = list(session.execute(query))
+    days = sorted({sent_on for sent_on, _channel in rows})
+    if not days and meeting.convened_on is not None:
+        days = [meeting.convened_on]
+    used = {channel for _sent_on, channel in rows}
+    return tuple(days), tuple(channel for channel in Channel if channel in used)

@@ -1,0 +1,165 @@
+"""Format the names of people and organisations in minutes, with civility and gender."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import cached_property
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import is_same_name, name_key, normalize
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
+from secretariat.features.meetings.minutes.rules.name_formatting import (
+    FormattedName,
+    build_formatted_name,
+    join_formatted_names,
+)
+from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Gender, PartyKind, infer_gender
+
+_TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
+
+
+class ParticipantNames:
+    """Load and format the names of everyone that a meeting's minutes may mention."""
+
+    def __init__(self, session: Session, detail: LiveMeetingDetail) -> None:
+        self._session, self._held_on = session, detail.meeting.held_on
+        self._is_assembly = detail.meeting.kind in ASSEMBLIES
+        self._persons = {row.party_id: row.person for row in detail.movements if row.person}
+        self._electors = {elector.party_id: elector for elector in detail.electors}
+        self._arrived_ids = {row.party_id for row in detail.movements}
+        self._parties: dict[int, tuple[str, str, PartyKind]] = {}
+        self._load(self._electors)
+        self._civilities: dict[str, str] = {}
+        if self._is_assembly:
+            for people in rolls.load_role_holders(session, detail.meeting.held_on).values():
+                for person in people:
+                    self._civilities.setdefault(name_key(person.name), person.civility)
+        for name, civility, kind in self._parties.values():
+            if kind is PartyKind.PERSON:
+                self._civilities.setdefault(name_key(name), civility)
+
+    @cached_property
+    def mandates(self) -> Sequence[MandateRow]:
+        """Return the committee mandates as of the meeting's date."""
+        return load_mandate_rows(self._session, self._held_on)
+
+    def format_party(self, party_id: int) -> FormattedName:
+        """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""
+        name, civility, kind = self._get_party(party_id)
+        elector = self._electors.get(party_id)
+        if kind is PartyKind.PERSON or not self._is_assembly:
+            return build_formatted_name(elector.name if elector else name, civility)
+        person = self._persons.get(party_id) or (elector.representative if elector else "")
+        return build_formatted_name(
+            person, self._civilities.get(name_key(person), ""), organisation=elector.name if elector else name
+        )
+
+    def get_attendee(self, party_id: int) -> tuple[str, str]:
+        """Return (person's name, organisation's name or empty) for a party on the roll."""
+        name, _civility, kind = self._get_party(party_id)
+        elector = self._electors[party_id]
+        if kind is PartyKind.PERSON or not self._is_assembly:
+            return elector.name, ""
+        return self._persons.get(party_id) or elector.representative, elector.name or name
+
+    def was_absent(self, name: str) -> bool:
+        """Return whether arrivals were recorded and none is of the person with this name."""
+        attendees = (
+            self.get_attendee(party_id)[0] if party_id in self._electors else self._get_party(party_id)[0]
+            for party_id in self._arrived_ids
+        )
+        return bool(self._arrived_ids) and not any(is_same_name(name, attendee) for attendee in attendees)
+
+    def format_with_title(self, name: str, *, in_full: bool = False) -> str:
+        """Format a name as title and surname (« Mme Toumi »), or in full if the civility is unknown."""
+        if name.casefold().startswith(_TITLES):
+            return name
+        civility = self._civilities.get(name_key(name), "")
+        is_short = not in_full and infer_gender(civility) is not Gender.NONE
+        return build_formatted_name(name.split(" ", 1)[-1] if is_short else name, civility).text
+
+    def format_parties(self, party_ids: Iterable[int]) -> tuple[FormattedName, ...]:
+        """Format the names of several parties, in alphabetical order."""
+        return tuple(self.format_party(party_id) for party_id in self.sort_ids(party_ids))
+
+    def sort_ids(self, party_ids: Iterable[int]) -> list[int]:
+        """Sort party ids by surname or organisation name."""
+        order = {party_id: elector.sort_key for party_id, elector in self._electors.items()}
+        return sorted(party_ids, key=lambda party_id: (order.get(party_id, ""), party_id))
+
+    def format_chair(self, officers: MeetingOfficers) -> FormattedName | None:
+        """Format the chair's name from the typed name, else from the linked voter; None if unknown."""
+        typed = self.format_typed_name(officers.chaired_by)
+        return self.format_party(officers.chair_id) if typed is None and officers.chair_id is not None else typed
+
+    def format_typed_name(self, text: str) -> FormattedName | None:
+        """Format a hand-typed name, looking up its civility unless it has one; None if it is blank."""
+        text = text.strip()
+        if not text:
+            return None
+        if text.casefold().startswith(_TITLES):
+            return FormattedName(text=text, gender=infer_gender(text.split(" ")[0]))
+        civility = self._civilities.get(name_key(text))
+        if civility is None:
+            civility = self._session.scalar(
+                select(Party.civility)
+                .where(Party.folded_name == name_key(text), Party.kind == PartyKind.PERSON)
+                .limit(1)
+            )
+        return build_formatted_name(text, civility or "")
+
+    def format_candidate(self, name: str, person_id: int | None, organisation: str) -> FormattedName:
+        """Format a candidate's name with the person first: « Mme Claire Aubert (Abeille Data) »."""
+        civility = self._get_party(person_id)[1] if person_id is not None else self._civilities.get(name_key(name), "")
+        person = build_formatted_name(name, civility)
+        return FormattedName(text=f"{person.text} ({organisation})", gender=person.gender) if organisation else person
+
+    def _get_party(self, party_id: int) -> tuple[str, str, PartyKind]:
+        if party_id not in self._parties:
+            self._load((party_id,))
+        return self._parties.get(party_id, ("", "", PartyKind.PERSON))
+
+    def _load(self, party_ids: Iterable[int]) -> None:
+        wanted = list(party_ids)
+        for start in range(0, len(wanted), 5_000):
+            query = select(Party.id, Party.name, Party.civility, Party.kind).where(
+                Party.id.in_(wanted[start : start + 5_000])
+            )
+            for party_id, name, civility, kind in self._session.execute(query):
+                self._parties[party_id] = (name, civility, kind)
+
+
+def build_surname_sort_key(name: str) -> str:
+    """Build a sort key for a typed name, taking its last word as the surname."""
+    return normalize(f"{name.split(' ')[-1]} {name}")
+
+
+def format_presenter(names: ParticipantNames, presenter: str) -> str:
+    """Format an agenda item's presenter, replacing an office by the names of its holders who attended.
+
+    If none attended, the office is named with its article.
+    """
+    function = next(
+        (office for office, label in FUNCTION_LABELS.items() if normalize(_(label)) == normalize(presenter)), None
+    )
+    if function is None:
+        return presenter
+    holder_ids = [
+        row.person_id
+        for row in names.mandates
+        if row.is_sitting and row.function is function and row.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+        if not names.was_absent(row.person)
+    ]
+    if holder_ids:
+        return join_formatted_names(tuple(names.format_party(person_id) for person_id in dict.fromkeys(holder_ids)))
+    return _("the {function}", function=presenter.lower())

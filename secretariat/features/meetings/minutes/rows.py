@@ -1,0 +1,35 @@
+"""Define the data that the minutes editor shows beside the text."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheckContext
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesEditorData:
+    """Hold a meeting's facts, their generated entries, the possible speakers and the live meeting detail."""
+
+    facts: MeetingFacts
+    entries: tuple[MinutesEntry, ...]
+    check_context: MinutesCheckContext
+    speakers: SpeakerIndex
+    live_meeting: LiveMeetingDetail
+
+
+def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[str, object]:
+    """Return a meeting's officers, room and times by field name, to prefill the correction form."""
+    officers = detail.officers[0]
+    return {
+        "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
+        "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
+        "tellers": detail.tellers,
+        "room": detail.meeting.room,
+        "opened_at": facts.opened_at,
+        "closed_at": facts.closed_at,
+    }

@@ -1,0 +1,371 @@
+"""Check minutes for their required content (AG-34, AG-38) and point to where each gap is fixed."""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date, format_time
+from secretariat.core.text_normalization import normalize
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntry,
+    MinutesEntryKind,
+    build_entry_key,
+)
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    ElectionFact,
+    ItemFact,
+    MeetingFacts,
+    ResolutionFact,
+)
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
+from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
+from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
+    CONVOCATION_CHANNEL_PHRASES,
+    VERBAL_CONVOCATION_PHRASE,
+    format_external_convocation,
+)
+from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.text import capitalise_first
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+
+_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+_TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
+# A sentence about the convocation that has a date.
+_CONVENED_ON = re.compile(r"\b(convo|conven)\w+[^.]*\d")
+
+
+class MinutesFixTarget(enum.Enum):
+    """List the screens on which a failed check is fixed."""
+
+    TEXT = enum.auto()
+    OPENING = enum.auto()  # officers, place and hours
+    CONVOCATION = enum.auto()  # date and channel
+    RESOLUTION = enum.auto()
+    VOTE = enum.auto()
+    MANDATES = enum.auto()
+    SITTING = enum.auto()
+    ATTENDANCE = enum.auto()
+    ASSOCIATION = enum.auto()
+    PERSON = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesCheck:
+    """Hold one requirement of the minutes; an unmet one that ``is_required`` blocks signing.
+
+    ``key`` is the entry concerned, ``subject_id`` the resolution, election or member, and ``person_id`` the person to
+    complete on that member's record. ``suggestion`` is a default text or date.
+    """
+
+    reason: Reason
+    is_met: bool
+    goal: MinutesFixTarget
+    key: str = MinutesEntryKind.OPENING.value
+    is_required: bool = True
+    hint: str = ""
+    subject_id: int = 0
+    person_id: int | None = None
+    suggestion: str | date | None = None
+
+    @property
+    def text(self) -> str:
+        return capitalise_first(_(self.reason[0], **self.reason[1]))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesCheckContext:
+    """Hold the extra data used to check minutes.
+
+    ``usual_texts`` is the standard text by resolution id. By election id, ``usual_ends`` is the default end of
+    mandates, and ``undeclared`` lists (member id, name, person id) of winners lacking details that the prefecture
+    requires.
+    """
+
+    usual_texts: Mapping[int, str] = field(default_factory=dict)
+    usual_ends: Mapping[int, date] = field(default_factory=dict)
+    undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
+    ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
+    """By election id, (member id, name, reasons) for winners with eligibility warnings."""
+
+
+def find_missing_content(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
+    """List the content required by AG-34 that a meeting or its minutes lack; empty if complete."""
+    return tuple(check.reason for check in compute_minutes_checks(facts, body) if not check.is_met)
+
+
+def compute_minutes_checks(
+    facts: MeetingFacts,
+    body: str,
+    context: MinutesCheckContext | None = None,
+    entries: Sequence[MinutesEntry] | None = None,
+) -> tuple[MinutesCheck, ...]:
+    """Check minutes for required content and return all checks, passed or not.
+
+    With ``context``, also check the notice period and the follow-up of elections. A free text may state unrecorded
+    facts in its own words, so for it only the text and the signers are required.
+    """
+    text, is_linked = _normalize_for_search(render_minutes(facts, body, entries)), is_linked_to_facts(facts, body)
+    results = list(_iter_meeting_checks(facts, text))
+    if context is not None and facts.last_sending_on is not None:
+        results += _iter_notice_checks(facts, text, facts.last_sending_on)
+    for item in () if facts.has_failed else facts.all_items:
+        for resolution in item.resolutions:
+            results += _iter_resolution_checks(
+                resolution, item, facts, "" if is_linked else text, context or MinutesCheckContext()
+            )
+            if context is not None and resolution.election is not None and resolution.state is ResolutionState.ADOPTED:
+                results += _iter_winner_checks(
+                    resolution.election, item, facts, context, build_entry_key(MinutesEntryKind.VOTE, resolution.id)
+                )
+        for election in item.elections:
+            results += _iter_election_checks(election, item, facts, context)
+    is_closed = facts.closed_at is not None
+    results.append(
+        _build_check(
+            N_("the hour of the closing"),
+            is_closed,
+            MinutesFixTarget.OPENING,
+            key=MinutesEntryKind.END.value,
+            hint=_("Closing"),
+        )
+    )
+    if not is_linked:
+        results += _iter_free_text_checks(facts, text) if text else ()
+        results = [replace(check, is_required=check.reason[0] in _SIGNING) for check in results]
+    return (*results, _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
+
+
+_SIGNING = (N_("who chaired"), N_("who kept the minutes"))
+
+
+def _build_check(
+    message: str, value: object, goal: MinutesFixTarget, *, key: str = MinutesEntryKind.OPENING.value, hint: str = ""
+) -> MinutesCheck:
+    return MinutesCheck(reason=(message, {}), is_met=bool(value), goal=goal, key=key, hint=hint)
+
+
+def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
+    opening, settings = _("Opening"), _("in the settings of the association")
+    yield _build_check(
+        N_("the name of the association"), facts.association, MinutesFixTarget.ASSOCIATION, hint=settings
+    )
+    yield _build_check(N_("the address of the seat"), facts.seat, MinutesFixTarget.ASSOCIATION, hint=settings)
+    yield _build_check(
+        N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
+    )
+    # A verbal convocation leaves no record, so the text is searched too.
+    is_dated = facts.convened_on or _CONVENED_ON.search(text)
+    yield _build_check(
+        N_("the day on which the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening
+    )
+    has_channel = facts.channels or any(
+        _normalize_for_search(_(phrase)) in text
+        for phrase in (*CONVOCATION_CHANNEL_PHRASES.values(), VERBAL_CONVOCATION_PHRASE)
+    )
+    yield _build_check(N_("how the convocation was sent"), has_channel, MinutesFixTarget.CONVOCATION, hint=opening)
+    has_agenda = facts.agenda or re.search(_normalize_for_search(_("Agenda")) + " ?:", text)
+    yield _build_check(N_("the agenda"), has_agenda, MinutesFixTarget.TEXT, hint=_("to write: “Agenda: …”"))
+    yield _build_check(_SIGNING[0], facts.chair, MinutesFixTarget.OPENING, hint=opening)
+    yield _build_check(_SIGNING[1], facts.secretary, MinutesFixTarget.OPENING, hint=opening)
+    attendance_hint = _("in the attendance list")
+    yield _build_check(
+        N_("who attended"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
+    )
+    if facts.attendance.is_recorded:
+        yield _build_check(
+            N_("the quorum at the opening"), facts.quorum, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
+        )
+
+
+def _iter_notice_checks(facts: MeetingFacts, text: str, last_on: date) -> Iterator[MinutesCheck]:
+    """Warn about a late convocation. It may be true, so it does not block signing."""
+    late = (last_on + timedelta(days=offset + 1) for offset in range((facts.held_on - last_on).days))
+    written = (
+        day
+        for day in late
+        for channel in (*CONVOCATION_CHANNEL_PHRASES, None)
+        if _normalize_for_search(format_external_convocation(day, channel)) in text
+    )
+    sent_on = min(facts.convened_on, default=None) or next(written, None)
+    if sent_on is not None and sent_on > last_on:
+        message = _("sent on {date}; the last day was {last}", date=format_date(sent_on), last=format_date(last_on))
+        yield replace(
+            _build_check(N_("the notice of the statutes"), False, MinutesFixTarget.TEXT, hint=message),
+            is_required=False,
+        )
+
+
+def _format_item_hint(item: ItemFact, *more: str) -> str:
+    return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
+
+
+def is_for_or_against(fact: ResolutionFact) -> bool:
+    """Return whether a resolution is a simple text vote, rather than between proposals or on a slate."""
+    return not fact.stage.question.letters and fact.election is None
+
+
+def _iter_resolution_checks(
+    fact: ResolutionFact, item: ItemFact, facts: MeetingFacts, typed: str, context: MinutesCheckContext
+) -> Iterator[MinutesCheck]:
+    values = {"number": fact.number}
+    base_check = MinutesCheck(
+        reason=(N_("the result of resolution {number}"), values),
+        is_met=fact.state not in _TO_VOTE,
+        goal=MinutesFixTarget.VOTE,
+        key=build_entry_key(MinutesEntryKind.VOTE, fact.id),
+        hint=_format_item_hint(item),
+        subject_id=fact.id,
+        # In a meeting run live, a pending resolution is reported as not voted; otherwise its fate is unknown.
+        is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
+    )
+    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
+        yield replace(
+            base_check,
+            reason=(N_("the text of resolution {number}"), values),
+            goal=MinutesFixTarget.RESOLUTION,
+            is_met=bool(fact.text.strip()) or (bool(typed) and _has_typed_resolution_text(fact, typed)),
+            is_required=fact.state in _VOTED,
+            suggestion=context.usual_texts.get(fact.id),
+        )
+    yield replace(base_check, hint=_format_item_hint(item, _("not put to the vote? To be confirmed")))
+    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
+        yield _build_no_quorum_check(base_check, item, (N_("the quorum at the vote on resolution {number}"), values))
+    # Secret ballots count only actual voters.
+    is_open = fact.state in _VOTED and fact.method is not VoteProcedure.SECRET
+    if is_open and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
+        reason = N_("the votes not counted on resolution {number}"), values
+        yield replace(base_check, reason=reason, is_met=False, is_required=False)
+
+
+def _build_no_quorum_check(base_check: MinutesCheck, item: ItemFact, reason: Reason) -> MinutesCheck:
+    """Warn about a vote left without a quorum by a correction. It may be true, so signing is allowed."""
+    hint = _format_item_hint(item, _("check the arrivals and departures before it"))
+    return replace(base_check, reason=reason, is_met=False, is_required=False, goal=MinutesFixTarget.TEXT, hint=hint)
+
+
+def _iter_election_checks(
+    fact: ElectionFact, item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext | None
+) -> Iterator[MinutesCheck]:
+    if not fact.rounds:
+        # Its votes may still be imported.
+        if context is not None and fact.candidates and facts.opened_at is not None:
+            yield MinutesCheck(
+                reason=(N_("the result of the election “{title}”"), {"title": fact.title}),
+                is_met=False,
+                goal=MinutesFixTarget.SITTING,
+                key=build_entry_key(MinutesEntryKind.ELECTION, fact.id),
+                hint=_format_item_hint(item),
+                subject_id=fact.id,
+                is_required=False,
+            )
+        return
+    base_check = MinutesCheck(
+        reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}),
+        is_met=fact.is_ended,
+        goal=MinutesFixTarget.SITTING,
+        key=build_entry_key(MinutesEntryKind.ELECTION, fact.id),
+        hint=_format_item_hint(item),
+        subject_id=fact.id,
+    )
+    yield base_check
+    if not all(round_.has_quorum for round_ in fact.rounds):
+        yield _build_no_quorum_check(
+            base_check, item, (N_("the quorum at the election “{title}”"), {"title": fact.title})
+        )
+    if context is not None:
+        yield from _iter_winner_checks(fact, item, facts, context, base_check.key)
+
+
+def _iter_winner_checks(
+    fact: ElectionFact, item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext, key: str
+) -> Iterator[MinutesCheck]:
+    """Yield the advisory checks that follow an election; ``key`` is the election's entry."""
+    advised = MinutesCheck(
+        reason=(N_("the tellers of the election"), {}),
+        is_met=bool(facts.tellers),
+        goal=MinutesFixTarget.OPENING,
+        key=key,
+        hint=_format_item_hint(item, _("two names")),
+        subject_id=fact.id,
+        is_required=False,
+    )
+    if fact.is_secret:
+        yield advised
+    for record_id, name, reasons in context.ineligible.get(fact.id, ()):
+        yield replace(
+            advised,
+            reason=(N_("the right of {name} to be elected"), {"name": name}),
+            is_met=False,
+            goal=MinutesFixTarget.PERSON,
+            subject_id=record_id,
+            hint=_format_item_hint(item, reasons),
+        )
+    if fact.elected:
+        usual = context.usual_ends.get(fact.id)
+        yield replace(
+            advised,
+            reason=(N_("the end of the mandates"), {}),
+            is_met=fact.mandate_ends_on is not None,
+            suggestion=usual,
+            goal=MinutesFixTarget.MANDATES,
+            hint=_format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual)))
+            if usual
+            else _format_item_hint(item),
+        )
+        people = context.undeclared.get(fact.id, ())
+        names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""
+        yield replace(
+            advised,
+            reason=(N_("profession, address and nationality of those elected"), {}),
+            is_met=not people,
+            goal=MinutesFixTarget.PERSON,
+            subject_id=people[0][0] if people else 0,
+            person_id=people[0][2] if people else None,
+            hint=_format_item_hint(item, names or people[0][1]) if people else _format_item_hint(item),
+        )
+
+
+def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
+    """Yield a failed check for each recorded fact that a free text omits."""
+    omissions: list[Reason] = []
+    for item in () if facts.has_failed else facts.all_items:
+        for resolution in item.resolutions:
+            values = {"number": resolution.number}
+            lines = [_normalize_for_search(line) for line in resolution.text.splitlines() if line.strip()]
+            if lines and not all(line in text for line in lines):
+                omissions.append((N_("in the text: resolution {number} in full"), values))
+            elif resolution.state in _VOTED and not _mentions_result(resolution, text):
+                omissions.append((N_("in the text: the result of resolution {number}"), values))
+    if facts.closed_at is not None and _normalize_for_search(format_time(facts.closed_at)) not in text:
+        omissions.append((N_("in the text: the hour of the closing"), {}))
+    if facts.kind in ASSEMBLIES and facts.chair is not None and _normalize_for_search(facts.chair.text) not in text:
+        omissions.append((N_("in the text: who chaired"), {}))
+    return (MinutesCheck(reason=reason, is_met=False, goal=MinutesFixTarget.TEXT) for reason in omissions)
+
+
+def _has_typed_resolution_text(fact: ResolutionFact, text: str) -> bool:
+    """Return whether text was typed between a resolution's heading and the account of its vote."""
+    heading, after = map(_normalize_for_search, build_resolution_blocks(fact)[:2])
+    _before, separator, rest = text.partition(heading)
+    return bool(separator) and not rest.lstrip().startswith(after)
+
+
+def _mentions_result(fact: ResolutionFact, text: str) -> bool:
+    """Return whether the number of votes in favour appears after the resolution's name."""
+    if fact.tally is None:
+        return True
+    start = text.find(_normalize_for_search(format_resolution_ordinal(fact.number)))
+    after = text[start if start >= 0 else 0 :]
+    return str(fact.tally.for_count) in after or fact.tally.for_count <= 1
+
+
+def _normalize_for_search(text: str) -> str:
+    """Normalise a text to one line without Markdown marks, which vary between editors."""
+    return " ".join(normalize(text.replace("\\", "").replace("*", "").replace("_", " ")).split())

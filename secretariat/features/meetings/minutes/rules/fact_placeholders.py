@@ -1,0 +1,209 @@
+"""Store minutes as typed text with a ``{{key}}`` reference in place of each fact (decision 049)."""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, time
+from itertools import pairwise
+
+from secretariat.core.locale_formatting import format_time
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
+
+
+class MinutesEntryKind(enum.StrEnum):
+    """List the kinds of entry; the value is the first word of an entry's key."""
+
+    OPENING = "opening"
+    AGENDA = "agenda"
+    ATTENDANCE = "attendance"
+    PART = "part"
+    ITEM = "item"
+    NOTE = "note"
+    MOVEMENT = "movement"
+    PROXY = "proxy"
+    OFFICERS = "officers"
+    PAUSE = "pause"
+    VOTE = "vote"
+    ELECTION = "election"
+    DECISIONS = "decisions"
+    CLOSING = "closing"
+    END = "end"
+    ANNEX = "annex"  # Never placed automatically; stays where the user put it.
+    ANNEXES = "annexes"
+
+
+_REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
+_HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.CLOSING)
+_HEADING_WEIGHT = 1_000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesEntry:
+    """Hold one fact written as Markdown ``blocks``, with its local time ``at`` for the margin.
+
+    ``item_id`` and ``item`` identify its agenda item. ``fact`` is the source data, used for corrections.
+    """
+
+    key: str
+    blocks: tuple[str, ...]
+    at: time | None = None
+    instant: datetime | None = None
+    item_id: int | None = None
+    item: str = ""
+    fact: object = None
+
+    @property
+    def kind(self) -> MinutesEntryKind:
+        return MinutesEntryKind(self.key.split()[0])
+
+    @property
+    def printed_paragraphs(self) -> list[str]:
+        """Return the entry's paragraphs for the final text, preceded by its time."""
+        hour = [f"[{format_time(self.at)}]"] if self.at is not None else []
+        return [*hour, *(part for block in self.blocks for part in split_paragraphs(block))]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesPosition:
+    """Identify a position in the minutes: ``count`` paragraphs after the entry with ``key``."""
+
+    key: str
+    count: int
+
+
+def build_entry_key(kind: MinutesEntryKind, *numbers: object) -> str:
+    """Build the key of an entry of the minutes, e.g. « vote 12 »."""
+    return " ".join(map(str, (kind.value, *numbers)))
+
+
+def format_fact_reference(key: str) -> str:
+    """Format the placeholder paragraph, ``{{key}}``, that stands for a fact in the minutes."""
+    return f"{{{{{key}}}}}"
+
+
+def parse_fact_reference(paragraph: str) -> str:
+    """Return the key of a ``{{key}}`` paragraph; empty for a typed paragraph."""
+    match = _REFERENCE.fullmatch(paragraph)
+    return match[1] if match else ""
+
+
+def has_references(body: str) -> bool:
+    """Return whether minutes contain fact references; older drafts and signed minutes do not."""
+    return _REFERENCE.search(body) is not None
+
+
+def strip_fact_references(body: str) -> str:
+    """Remove the ``{{key}}`` references from minutes, leaving the typed text."""
+    return _REFERENCE.sub("", body)
+
+
+def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
+    """Return the minutes with one reference per entry, in order, keeping all typed text.
+
+    Typed text stays after the fact that it followed. If that fact was removed or moved, the text stays in place under
+    its item; new facts come after it.
+    """
+    ranks = {entry.key: rank for rank, entry in enumerate(entries) if entry.kind is not MinutesEntryKind.ANNEX}
+    annex_keys = {entry.key for entry in entries if entry.kind is MinutesEntryKind.ANNEX}
+    parts = split_paragraphs(body)
+    keys = [parse_fact_reference(part) for part in parts]
+    anchors = _select_anchors([(index, ranks[key]) for index, key in enumerate(keys) if key in ranks], entries)
+    typed_after: dict[int, list[str]] = {}
+    rank = -1
+    for index, (part, key) in enumerate(zip(parts, keys, strict=True)):
+        rank = anchors.get(index, rank)
+        if not key or key in annex_keys:
+            annex_keys.discard(key)
+            typed_after.setdefault(rank, []).append(part)
+    output = typed_after.get(-1, [])
+    for key, rank in ranks.items():
+        output += [format_fact_reference(key), *typed_after.get(rank, ())]
+    return join_paragraphs(output)
+
+
+def _select_anchors(references: Sequence[tuple[int, int]], entries: Sequence[MinutesEntry]) -> dict[int, int]:
+    """Select the most (position, rank) references that can stay in place, favouring headings."""
+    if all(before[1] < after[1] for before, after in pairwise(references)):
+        return dict(references)
+    best: list[tuple[int, tuple[tuple[int, int], ...]]] = []
+    for index, rank in references:
+        weight, chain = max((candidate for candidate in best if candidate[1][-1][1] < rank), default=(0, ()))
+        best.append((weight + (_HEADING_WEIGHT if entries[rank].kind in _HEADINGS else 1), (*chain, (index, rank))))
+    return dict(max(best)[1])
+
+
+def find_position_after(before: Sequence[str]) -> MinutesPosition | None:
+    """Return the position that follows the given paragraphs, ignoring empty ones; None before any fact."""
+    for count, part in enumerate(filter(None, reversed(before))):
+        if (key := parse_fact_reference(part)) and not key.startswith(f"{MinutesEntryKind.ANNEX} "):
+            return MinutesPosition(key=key, count=count)
+    return None
+
+
+def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, spot: MinutesPosition) -> str:
+    """Synchronise the minutes' references and put a new fact at ``spot``, if its time allows that."""
+    parts, new_reference = split_paragraphs(sync_fact_references(body, entries)), format_fact_reference(key)
+    if format_fact_reference(spot.key) not in parts:
+        return join_paragraphs(parts)
+    start = parts.index(format_fact_reference(spot.key)) + 1
+    stop = next(
+        (index for index in range(start, len(parts)) if find_position_after(parts[index : index + 1])), len(parts)
+    )
+    if key.startswith(f"{MinutesEntryKind.ANNEX} ") or parts[stop : stop + 1] == [new_reference]:
+        parts = [part for part in parts if part != new_reference]
+        parts.insert(min(start + spot.count, stop), new_reference)
+    return join_paragraphs(parts)
+
+
+def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
+    """Replace each reference in the minutes with its entry's text, for printing and signing."""
+    entries_by_key = {entry.key: entry for entry in entries}
+    output: list[str] = []
+    for part in split_paragraphs(sync_fact_references(body, entries)):
+        output += entries_by_key[key].printed_paragraphs if (key := parse_fact_reference(part)) else [part]
+    return join_paragraphs(output)
+
+
+def restore_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
+    """Replace each passage that matches an entry verbatim, time included, with the entry's reference."""
+    parts = split_paragraphs(body)
+    search_from = 0
+    for entry in entries:
+        printed = entry.printed_paragraphs
+        start = next(
+            _iter_match_positions(parts, printed, 0 if entry.kind is MinutesEntryKind.ANNEX else search_from), None
+        )
+        if start is not None:
+            parts[start : start + len(printed)] = [format_fact_reference(entry.key)]
+            search_from = search_from if entry.kind is MinutesEntryKind.ANNEX else start + 1
+    return join_paragraphs(parts)
+
+
+def _iter_match_positions(parts: list[str], wanted: list[str], since: int) -> Iterator[int]:
+    return (index for index in range(since, len(parts)) if parts[index : index + len(wanted)] == wanted)
+
+
+def convert_to_linked_minutes(body: str, entries: Sequence[MinutesEntry]) -> str:
+    """Convert a free-text draft into minutes with fact references.
+
+    Paragraphs that repeat a fact are replaced by its reference; the others are kept after it.
+    """
+    owners: dict[str, list[str]] = {}
+    for entry in entries:
+        for part in entry.printed_paragraphs:
+            owners.setdefault(_normalize_paragraph(part), []).append(entry.key)
+    output = [format_fact_reference(entries[0].key)]
+    for part in split_paragraphs(body):
+        keys = owners.get(_normalize_paragraph(part))
+        if not keys:
+            output.append(part)
+        elif len(keys) == 1 and format_fact_reference(keys[0]) not in output:
+            output.append(format_fact_reference(keys[0]))
+    return sync_fact_references(join_paragraphs(output), entries)
+
+
+def _normalize_paragraph(paragraph: str) -> str:
+    return " ".join(paragraph.replace("\\", "").split())

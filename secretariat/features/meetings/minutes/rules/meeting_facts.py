@@ -1,0 +1,360 @@
+"""Define the meeting data that minutes are generated from, with local times and formatted names."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass, field
+from datetime import date, datetime, time
+from fractions import Fraction
+
+from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
+from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.members.rules import Channel
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuorumFact:
+    """Hold the quorum at one moment, in members or votes; ``threshold`` is None if none is required."""
+
+    base: int
+    threshold: int | None
+    room: int
+    remote: int
+    represented: int
+    counted: int
+    is_reached: bool
+    fraction: Fraction | None = None
+    is_strict: bool = False
+    counts_votes: bool = False
+    counts_up_to_date: bool = False
+    counts_represented: bool = True
+    article: str = ""
+    advance: int = 0
+    is_plus_one: bool = False
+    floor: int | None = None
+    cap: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldProxiesFact:
+    """Hold a proxy holder and the givers represented."""
+
+    holder: FormattedName
+    givers: tuple[FormattedName, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceFact:
+    """Hold the attendance at the opening. ``guests`` are not counted; ``advance`` voted without attending.
+
+    ``without_vote`` members are in the base but in no list, because no quorum counts them. ``non_voter_count`` of those
+    listed as present or represented count for the quorum without voting.
+    """
+
+    room: tuple[FormattedName, ...] = ()
+    remote: tuple[FormattedName, ...] = ()
+    represented: tuple[FormattedName, ...] = ()
+    excused: tuple[FormattedName, ...] = ()
+    advance: tuple[FormattedName, ...] = ()
+    absent: tuple[FormattedName, ...] = ()
+    guests: tuple[FormattedName, ...] = ()
+    pouvoirs: tuple[HeldProxiesFact, ...] = ()
+    lists_names: bool = False
+    without_vote: int = 0
+    non_voter_count: int = 0
+    imported_voters: tuple[FormattedName, ...] = ()  # Whether or not they also attended.
+    imported_proxies: tuple[HeldProxiesFact, ...] = ()  # Proxies used in imported votes.
+
+    @property
+    def is_recorded(self) -> bool:
+        return bool(self.room or self.remote or self.represented)
+
+
+class MovementFactKind(enum.Enum):
+    """List the kinds of attendance event reported in the minutes."""
+
+    JOINED = "joined"
+    CAME_BACK = "came_back"
+    PASSED = "passed"  # switched between room and remote
+    LEFT = "left"
+    GAVE = "gave"  # gave a proxy after leaving
+    RECEIVED = "received"  # a proxy whose first holder left or had too many
+    TOOK_CHAIR = "took_chair"
+    TOOK_MINUTES = "took_minutes"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MovementFact:
+    """Hold one attendance event, with the proxy given on leaving and the effects on proxies held.
+
+    ``fallen_holder`` held the proxy of the person arriving. ``missed_vote`` means that no vote was cast for the person
+    in the next vote. ``key`` is the entry's key.
+    """
+
+    at: time
+    who: FormattedName
+    moved: MovementFactKind
+    is_remote: bool = False
+    gives_to: FormattedName | None = None
+    lapsed: tuple[FormattedName, ...] = ()
+    suspended: tuple[FormattedName, ...] = ()
+    to_reassign: tuple[FormattedName, ...] = ()
+    resumed: tuple[FormattedName, ...] = ()
+    brought: tuple[FormattedName, ...] = ()  # Givers whose proxies count from this arrival on.
+    fallen_holder: FormattedName | None = None
+    missed_vote: bool = False
+    key: str = ""
+    instant: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CollegeFact:
+    """Hold a college's votes and weight; ``is_lost`` if it cast none and its weight was not redistributed."""
+
+    college: str
+    weight: str
+    tally: VoteTally
+    is_lost: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ResolutionFact:
+    """Hold a resolution for the minutes: rule, attendance, counts and result.
+
+    ``fraction`` None is the simple majority. The ``quorum`` is restated if ``has_new_quorum``, with its rule if that
+    changed too. ``advance_count`` votes were imported, ``postal_count`` of them postal. ``stage`` is the last round;
+    ``rounds`` lists those between proposals with their figures. ``election`` is set for a slate vote.
+    """
+
+    number: int
+    title: str
+    text: str
+    state: ResolutionState
+    id: int = 0
+    instant: datetime | None = None
+    presented_text: str = ""  # The text before amendment at the meeting.
+    amended_by: str = ""
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    method: VoteProcedure = VoteProcedure.SHOW_OF_HANDS
+    is_remote: bool = False
+    base: MajorityBase = MajorityBase.EXPRESSED
+    fraction: Fraction | None = Fraction(1, 2)
+    is_strict: bool = True
+    article: str = ""
+    tally: VoteTally | None = None
+    verdict: Verdict | None = None
+    needed: int | None = None
+    score: str = ""
+    colleges: tuple[CollegeFact, ...] = ()
+    quorum: QuorumFact | None = None
+    has_new_quorum: bool = False
+    has_new_quorum_rule: bool = False
+    present_count: int = 0
+    vote_count: int = 0
+    advance_count: int = 0
+    postal_count: int = 0
+    unamended_count: int = 0  # Advance votes cast before the text was amended.
+    movements: tuple[MovementFact, ...] = ()
+    recused: tuple[tuple[FormattedName, str], ...] = ()
+    not_voting: tuple[FormattedName, ...] = ()
+    is_late: bool = False
+    late_reason: str = ""  # Why it was voted although not on the agenda.
+    explanation: str = ""
+    chair: FormattedName | None = None
+    stage: VoteStage = field(default_factory=lambda: VoteStage(question=VoteQuestion(), letters=""))
+    rounds: tuple[tuple[VoteStage, VoteFigures], ...] = ()
+    election: ElectionFact | None = None
+    in_room: VoteTally | None = None  # The tally without advance votes.
+    roll_call: tuple[tuple[int, FormattedName, BallotChoice], ...] = ()  # (party id, name, choice)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CandidateFact:
+    """Hold a candidate with the votes of one round."""
+
+    who: FormattedName
+    votes: int
+    is_elected: bool = False
+    against: int = 0
+    id: int = 0
+    person: str = ""  # without the organisation
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RoundFact:
+    """Hold an election round that filled ``filled`` of ``seats`` seats.
+
+    ``declined`` are winners that gave up their seat after it; ``withdrawn`` are other candidates that withdrew.
+    """
+
+    number: int
+    ballot_count: int
+    blank_count: int
+    null_count: int
+    candidates: tuple[CandidateFact, ...]
+    id: int = 0
+    is_absolute: bool = False
+    needed: int | None = None
+    seats: int | None = None
+    filled: int = 0
+    needs_next: bool = False
+    tie_broken: tuple[FormattedName, ...] = ()
+    tie_break: TieBreak = TieBreak.OLDEST
+    declined: tuple[FormattedName, ...] = ()
+    withdrawn: tuple[FormattedName, ...] = ()
+    is_approved: bool = False  # by yes or no on each candidate
+    has_quorum: bool = True
+    online: tuple[str, ...] = ()  # a sentence for each channel that brought ballots
+    movements: tuple[MovementFact, ...] = ()
+
+    @property
+    def expressed(self) -> int:
+        return self.ballot_count - self.blank_count - self.null_count
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ElectionFact:
+    """Hold an election with its rounds; the winners get their mandates once it ``is_ended``."""
+
+    title: str
+    body: str
+    seats: int
+    is_secret: bool
+    candidates: tuple[FormattedName, ...]
+    rounds: tuple[RoundFact, ...]
+    elected: tuple[FormattedName, ...]
+    id: int = 0
+    instant: datetime | None = None  # of its first round
+    is_ended: bool = True
+    lists: tuple[tuple[str, tuple[FormattedName, ...]], ...] = ()  # Competing lists as (name, candidates).
+    mandate_ends_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PauseFact:
+    """Hold a suspension of the meeting."""
+
+    from_at: time
+    to_at: time | None
+    id: int = 0
+    instant: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoteFact:
+    """Hold a note; one taken before the opening or after the closing has no ``instant``."""
+
+    text: str
+    id: int = 0
+    instant: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnnexFact:
+    """Hold a file attached to the minutes, numbered from 1."""
+
+    id: int
+    number: int
+    title: str
+    file_name: str
+    digest: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemFact:
+    """Hold an agenda item with its notes and votes.
+
+    ``is_late`` means that it was added after the convocations. A corrected convocation announced it on
+    ``announced_on``, after the statutes' deadline ``last_sending_on`` (AG-10).
+    """
+
+    number: int
+    title: str
+    id: int = 0
+    details: str = ""
+    presenter: str = ""
+    is_late: bool = False
+    announced_on: date | None = None
+    last_sending_on: date | None = None
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    notes: tuple[NoteFact, ...] = ()
+    resolutions: tuple[ResolutionFact, ...] = ()
+    elections: tuple[ElectionFact, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionFact:
+    """Hold a decision to carry out."""
+
+    reference: str
+    text: str
+    responsible: str = ""
+    due_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingFacts:
+    """Hold all the content of the minutes (AG-34). Empty values were not recorded and are omitted.
+
+    ``chair`` and ``secretary`` are those of the opening; ``last_chair`` and ``last_secretary`` their successors.
+    ``seat`` is the registered office.
+    """
+
+    association: str
+    seat: str
+    kind: MeetingKind
+    body: str
+    held_on: date
+    starts: time
+    rank: int = 1
+    failed_on: date | None = None  # For a second meeting, the date of the first.
+    place: str = ""
+    is_remote_possible: bool = False
+    convened_by: str = ""
+    convened_on: tuple[date, ...] = ()
+    channels: tuple[Channel, ...] = ()
+    documents: tuple[str, ...] = ()
+    agenda: tuple[str, ...] = ()
+    opened_at: time | None = None
+    closed_at: time | None = None
+    chair: FormattedName | None = None
+    secretary: FormattedName | None = None
+    tellers: str = ""
+    attendance: AttendanceFact = AttendanceFact()
+    quorum: QuorumFact | None = None
+    # None was applied, and the user did not confirm that none is required.
+    is_quorum_unknown: bool = False
+    last_sending_on: date | None = None  # where the statutes set a notice
+    has_failed: bool = False
+    second_gap_days: int = 15
+    notes: tuple[NoteFact, ...] = ()
+    items: tuple[ItemFact, ...] = ()
+    off_agenda_item: ItemFact | None = None
+    pauses: tuple[PauseFact, ...] = ()
+    last_movements: tuple[MovementFact, ...] = ()
+    decisions: tuple[DecisionFact, ...] = ()
+    last_chair: FormattedName | None = None
+    last_secretary: FormattedName | None = None
+    annexes: tuple[AnnexFact, ...] = ()
+    time_zone: str = "Europe/Paris"
+    online: tuple[str, ...] = ()
+    """One description per imported vote file."""
+
+    @property
+    def all_items(self) -> tuple[ItemFact, ...]:
+        """Return the agenda items, followed by an item for any votes outside the agenda."""
+        return (*self.items, self.off_agenda_item) if self.off_agenda_item else self.items
+
+    @property
+    def signing_chair(self) -> FormattedName | None:
+        """Return the chair at the closing, who signs the minutes."""
+        return self.last_chair or self.chair
+
+    @property
+    def signing_secretary(self) -> FormattedName | None:
+        return self.last_secretary or self.secretary

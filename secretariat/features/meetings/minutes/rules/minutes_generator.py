@@ -1,0 +1,359 @@
+"""Generate the entries of the minutes in chronological order, one per fact (AG-34)."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
+from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
+from secretariat.features.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntry,
+    MinutesEntryKind,
+    build_entry_key,
+    expand_fact_references,
+    has_references,
+)
+from secretariat.features.meetings.minutes.rules.markdown_escaping import (
+    escape_markdown_block,
+    escape_markdown_inline,
+    escape_markdown_lines,
+)
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    DecisionFact,
+    ElectionFact,
+    ItemFact,
+    MeetingFacts,
+    MovementFact,
+    NoteFact,
+    ResolutionFact,
+)
+from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
+    build_agenda_blocks,
+    build_attendance_blocks,
+    build_closing_blocks,
+    build_opening_blocks,
+    format_markdown_heading,
+    format_suspension,
+)
+from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+
+_PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
+_VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)
+_ITEM_ENTRY_KINDS = (*_VOTES, MinutesEntryKind.NOTE)
+
+
+def is_linked_to_facts(facts: MeetingFacts, body: str) -> bool:
+    """Return whether minutes are generated from facts: they have references or are still empty.
+
+    Empty minutes count only if the meeting was run live or has imported votes.
+    """
+    return has_references(body) or (bool(facts.opened_at or facts.online) and not body.strip())
+
+
+def render_minutes(facts: MeetingFacts, body: str, entries: Sequence[MinutesEntry] | None = None) -> str:
+    """Return the minutes as printed and signed, with references expanded; free text is unchanged."""
+    return (
+        expand_fact_references(body, entries or build_minutes_entries(facts))
+        if is_linked_to_facts(facts, body)
+        else body
+    )
+
+
+def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
+    """Build an entry with a unique key for each recorded fact, in time order under its agenda item."""
+    escaped = escape_fact(replace(facts, items=(), off_agenda_item=None, notes=(), last_movements=()))
+    entries = [
+        MinutesEntry(key=MinutesEntryKind.OPENING.value, blocks=tuple(build_opening_blocks(escaped))),
+        MinutesEntry(key=MinutesEntryKind.AGENDA.value, blocks=tuple(build_agenda_blocks(escaped))),
+        MinutesEntry(
+            key=MinutesEntryKind.ATTENDANCE.value, blocks=tuple(build_attendance_blocks(escaped)), at=facts.opened_at
+        ),
+    ]
+    if facts.has_failed:
+        entries += map(_build_note_entry, facts.notes)
+    else:
+        proceedings, last = _build_proceedings(facts)
+        entries += proceedings
+        if facts.decisions:
+            entries.append(
+                MinutesEntry(
+                    key=MinutesEntryKind.DECISIONS.value, blocks=tuple(build_decision_blocks(escaped.decisions))
+                )
+            )
+        entries += [
+            MinutesEntry(key=MinutesEntryKind.CLOSING.value, blocks=(format_markdown_heading(_("Closing")),)),
+            *last,
+        ]
+    closing = build_closing_blocks(escaped, is_done=_is_agenda_exhausted(facts))
+    entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=facts.closed_at))
+    entries += _build_annex_entries(facts)
+    zone, seen = ZoneInfo(facts.time_zone), Counter[str]()
+    keyed_entries = []
+    for entry in entries:
+        seen[entry.key] += 1
+        key = entry.key if seen[entry.key] == 1 else f"{entry.key} {seen[entry.key]}"
+        at = entry.instant.astimezone(zone).time().replace(second=0, microsecond=0) if entry.instant else entry.at
+        keyed_entries.append(replace(entry, key=key, at=at))
+    return tuple(entry for entry in keyed_entries if entry.blocks)
+
+
+def _is_agenda_exhausted(facts: MeetingFacts) -> bool:
+    """Return whether every planned vote was held."""
+    left = (ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT)
+    if facts.has_failed or any(
+        election.candidates and not election.rounds for item in facts.all_items for election in item.elections
+    ):
+        return False
+    return not any(resolution.state in left for item in facts.all_items for resolution in item.resolutions)
+
+
+def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[MinutesEntry]]:
+    """Return (entries of the items in the order dealt with, movements after the last vote).
+
+    An item without a known time keeps its agenda position; a resumed item gets a second heading.
+    """
+    items = facts.all_items
+    item_entries = [list(_iter_item_entries(item, facts)) for item in items]
+    others = [*map(_build_note_entry, facts.notes), *map(_build_movement_entry, facts.last_movements)]
+    others += [
+        MinutesEntry(
+            key=build_entry_key(MinutesEntryKind.PAUSE, pause.id),
+            blocks=(format_suspension(pause),),
+            instant=pause.instant,
+            fact=pause,
+        )
+        for pause in facts.pauses
+    ]
+    timed: list[tuple[datetime, int | None, MinutesEntry]] = [
+        (other.instant, None, other) for other in others if other.instant
+    ]
+    for rank, entries in enumerate(item_entries):
+        timed += [
+            (item_entry.instant, rank if item_entry.kind in _ITEM_ENTRY_KINDS else None, item_entry)
+            for item_entry in entries
+            if item_entry.instant
+        ]
+    timed.sort(
+        key=lambda timed_entry: (
+            timed_entry[0],
+            timed_entry[2].kind in _VOTES,
+            timed_entry[2].kind is MinutesEntryKind.NOTE,
+        )
+    )
+    remaining = Counter(rank for _at, rank, _entry in timed)
+    builder = _ProceedingsBuilder(
+        facts, item_entries, untimed={rank for rank in range(len(items)) if not remaining[rank]}
+    )
+    builder.entries += [other for other in others if other.kind is MinutesEntryKind.NOTE and not other.instant]
+    waiting: list[MinutesEntry] = []
+    for _at, item_rank, entry in timed:
+        waiting.append(entry)
+        if item_rank is not None or entry.kind is MinutesEntryKind.NOTE:
+            builder.enter_item(item_rank)
+            builder.add(waiting)
+            waiting = []
+            remaining[item_rank] -= 1
+            if item_rank is not None and not remaining[item_rank]:
+                builder.finish_item(item_rank)
+    builder.add_untimed_items(len(items))
+    return builder.entries, [
+        *waiting,
+        *(other for other in others if other.kind is not MinutesEntryKind.NOTE and not other.instant),
+    ]
+
+
+class _ProceedingsBuilder:
+    """Collect entries, adding each agenda item's heading when it is reached. Items are given by index."""
+
+    def __init__(self, facts: MeetingFacts, item_entries: list[list[MinutesEntry]], untimed: set[int]) -> None:
+        self._facts, self._item_entries, self._untimed = facts, item_entries, untimed
+        self._begun: list[int] = []
+        self._part: AssemblyPart | None = None
+        self.entries: list[MinutesEntry] = []
+
+    def enter_item(self, rank: int | None) -> None:
+        """Start the agenda item with this index, unless it is None or already the current one."""
+        if rank is not None and self._begun[-1:] != [rank]:
+            self.add_untimed_items(rank)
+            self._begin_item(rank)
+
+    def add_untimed_items(self, until: int) -> None:
+        """Add the items without a time that precede ``until``, stopping at a timed item still to come."""
+        for rank in range(until):
+            if rank in self._begun:
+                continue
+            if rank not in self._untimed:
+                return
+            self._begin_item(rank)
+            self.finish_item(rank)
+
+    def add(self, entries: Sequence[MinutesEntry]) -> None:
+        """Append entries under the current agenda item."""
+        item = self._facts.all_items[self._begun[-1]] if self._begun else None
+        self.entries += [
+            replace(entry, item_id=item.id or None, item=item.title) if item else entry for entry in entries
+        ]
+
+    def finish_item(self, rank: int) -> None:
+        """Add an agenda item's remaining entries without a time, such as votes that were not reached."""
+        self.add(
+            [
+                entry
+                for entry in self._item_entries[rank]
+                if entry.kind is not MinutesEntryKind.NOTE and not entry.instant
+            ]
+        )
+
+    def _begin_item(self, rank: int) -> None:
+        item, is_again = self._facts.all_items[rank], rank in self._begun
+        self._begun.append(rank)
+        if self._facts.kind is MeetingKind.MIXED and item.number and item.part is not self._part:
+            self._part = item.part
+            self.entries.append(
+                MinutesEntry(
+                    key=build_entry_key(MinutesEntryKind.PART, item.part.value),
+                    blocks=(format_markdown_heading(_(_PARTS[item.part]), 1),),
+                )
+            )
+        self.add(
+            [
+                MinutesEntry(
+                    key=build_entry_key(MinutesEntryKind.ITEM, item.id),
+                    blocks=_build_item_blocks(item, is_again),
+                    fact=item,
+                )
+            ]
+        )
+        if not is_again:
+            self.add(
+                [
+                    entry
+                    for entry in self._item_entries[rank]
+                    if entry.kind is MinutesEntryKind.NOTE and not entry.instant
+                ]
+            )
+
+
+def _build_item_blocks(item: ItemFact, is_again: bool) -> tuple[str, ...]:
+    title = (
+        f"{item.number}. {escape_markdown_inline(item.title)}" if item.number else escape_markdown_inline(item.title)
+    )
+    if is_again:
+        return (format_markdown_heading(_("{title} (continued)", title=title)),)
+    blocks = [format_markdown_heading(title)]
+    if item.presenter:
+        blocks.append(_format_presenters(item.presenter))
+    if item.is_late:
+        blocks.append(_format_late_item_note(item))
+    return (*blocks, *escape_markdown_lines(omit_standard_text(item.details)))
+
+
+def _iter_item_entries(item: ItemFact, facts: MeetingFacts) -> Iterator[MinutesEntry]:
+    """Yield an item's notes and votes, with the movements before each vote as separate entries."""
+    yield from map(_build_note_entry, item.notes)
+    for resolution in item.resolutions:
+        yield from map(_build_movement_entry, resolution.movements)
+        yield _build_vote_entry(replace(resolution, movements=()), facts)
+    for election in item.elections:
+        if election.rounds:
+            first, *later = election.rounds
+            yield from map(_build_movement_entry, first.movements)
+            election = replace(election, rounds=(replace(first, movements=()), *later))
+        yield _build_election_entry(election)
+
+
+def _build_vote_entry(fact: ResolutionFact, facts: MeetingFacts) -> MinutesEntry:
+    blocks = build_resolution_blocks(escape_fact(fact), fact.chair or facts.chair)
+    return MinutesEntry(
+        key=build_entry_key(MinutesEntryKind.VOTE, fact.id), blocks=tuple(blocks), instant=fact.instant, fact=fact
+    )
+
+
+def _build_election_entry(fact: ElectionFact) -> MinutesEntry:
+    blocks = build_election_blocks(escape_fact(fact))
+    return MinutesEntry(
+        key=build_entry_key(MinutesEntryKind.ELECTION, fact.id), blocks=tuple(blocks), instant=fact.instant, fact=fact
+    )
+
+
+def _build_note_entry(fact: NoteFact) -> MinutesEntry:
+    return MinutesEntry(
+        key=build_entry_key(MinutesEntryKind.NOTE, fact.id),
+        blocks=(escape_markdown_block(fact.text),),
+        instant=fact.instant,
+        fact=fact,
+    )
+
+
+def _build_movement_entry(fact: MovementFact) -> MinutesEntry:
+    blocks = (format_movement_sentence(escape_fact(fact)),)
+    return MinutesEntry(
+        key=fact.key or MinutesEntryKind.MOVEMENT.value, blocks=blocks, at=fact.at, instant=fact.instant, fact=fact
+    )
+
+
+def _build_annex_entries(facts: MeetingFacts) -> list[MinutesEntry]:
+    """Build an entry that mentions each annex, and one that lists them all."""
+    if not facts.annexes:
+        return []
+    names = [
+        _("Annex {number}: {title}", number=annex.number, title=escape_markdown_inline(annex.title))
+        for annex in facts.annexes
+    ]
+    return [
+        *(
+            MinutesEntry(key=build_entry_key(MinutesEntryKind.ANNEX, annex.id), blocks=(f"{name}.",), fact=annex)
+            for annex, name in zip(facts.annexes, names, strict=True)
+        ),
+        MinutesEntry(
+            key=MinutesEntryKind.ANNEXES.value,
+            blocks=(format_markdown_heading(_("Annexes")), "\n".join(f"- {name}" for name in names)),
+        ),
+    ]
+
+
+def _format_late_item_note(item: ItemFact) -> str:
+    """State that an agenda item was announced late or not at all (AG-10)."""
+    sentence = _("This item was added to the agenda after the convocations had been sent.")
+    if item.announced_on is None or item.last_sending_on is None:
+        return sentence
+    corrected = _(
+        "A corrected convocation announced it on {date}, after {last}, the last day of sending of the statutes.",
+        date=format_date(item.announced_on),
+        last=format_date(item.last_sending_on),
+    )
+    return f"{sentence} {corrected}"
+
+
+def build_decision_blocks(decisions: tuple[DecisionFact, ...]) -> list[str]:
+    """Write a Markdown heading and table of the decisions, with person in charge and due date."""
+    titles = (_("No."), _("Decision"), _("In charge"), pgettext("decision", "Due"))
+    rows = [
+        f"| {' | '.join(titles)} |",
+        "|---|---|---|---|",
+    ]
+    rows += [
+        f"| {decision.reference} | {decision.text} | {decision.responsible} "
+        f"| {format_date(decision.due_on) if decision.due_on else ''} |"
+        for decision in decisions
+    ]
+    return [format_markdown_heading(_("Decisions")), "\n".join(rows)]
+
+
+def _format_presenters(names: str) -> str:
+    """Name the presenters, in the plural only if « et » joins two capitalised names."""
+    first, _and, last = names.partition(format_list(("", "")))
+    if first[:1].isupper() and last[:1].isupper():
+        return pgettext("several", "Presented by: {name}.", name=escape_markdown_inline(names))
+    return _("Presented by: {name}.", name=escape_markdown_inline(names))

@@ -1,0 +1,160 @@
+"""Save the minutes' text and annexes, merging concurrent edits from other workstations."""
+
+from __future__ import annotations
+
+import mimetypes
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
+from secretariat.features.meetings.minutes import queries
+from secretariat.features.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
+    TextMergeResult,
+    join_paragraphs,
+    merge_texts,
+    split_paragraphs,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntryKind,
+    MinutesPosition,
+    build_entry_key,
+    convert_to_linked_minutes,
+    format_fact_reference,
+    has_references,
+    insert_fact_reference,
+    sync_fact_references,
+)
+from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
+from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import format_external_convocation
+from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
+from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+
+
+class DuplicateAnnexError(UserError):
+    """Raised when the same file is attached to the minutes twice."""
+
+
+class MinutesTextActions(MeetingsServiceBase):
+    """Edit the minutes' text and annexes. Methods raise ``UserError`` once the minutes are signed."""
+
+    def save_text(self, meeting_id: int, before: str, text: str) -> TextMergeResult:
+        """Save minutes edited from ``before``, merging concurrent changes, and return the merge result."""
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, meeting_id)
+            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            minutes = get_or_create_minutes(unit, meeting)
+            merged = merge_texts(before, text, minutes.body)
+            if merged.text != minutes.body:
+                minutes.body, minutes.saved_at = merged.text, unit.now
+            unit.coalesce_autosave()
+            return merged
+
+    def begin_minutes(self, meeting_id: int) -> None:
+        """Generate a meeting's minutes from its records, keeping draft text that repeats no fact."""
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, meeting_id)
+            unit.label(N_("Minutes of “{title}” written from what is recorded"), title=meeting.title)
+            minutes = get_or_create_minutes(unit, meeting)
+            if not has_references(minutes.body):
+                facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
+                minutes.body, minutes.saved_at = (
+                    convert_to_linked_minutes(minutes.body, build_minutes_entries(facts)),
+                    unit.now,
+                )
+
+    def record_external_convocation(self, command: RecordExternalConvocation) -> None:
+        """Insert a sentence on the convocation's date and channel below the opening of the minutes.
+
+        Raises ``ValidationError`` for a date after the meeting.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, command.meeting_id)
+            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            if command.sent_on > meeting.held_on:
+                raise ValidationError(
+                    {"sent_on": UserError(N_("A meeting is convened before it is held: give an earlier day."))}
+                )
+            minutes = get_or_create_minutes(unit, meeting)
+            facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
+            is_linked, opening = (
+                is_linked_to_facts(facts, minutes.body),
+                format_fact_reference(MinutesEntryKind.OPENING.value),
+            )
+            parts = split_paragraphs(
+                sync_fact_references(minutes.body, build_minutes_entries(facts)) if is_linked else minutes.body
+            )
+            index = parts.index(opening) + 1 if opening in parts else 1
+            day = None if is_linked and command.sent_on == facts.convened_on else command.sent_on
+            parts.insert(index, format_external_convocation(day, command.channel))
+            minutes.body, minutes.saved_at = join_paragraphs(parts), unit.now
+
+    def add_annex(self, command: AddAnnex) -> int:
+        """Attach a file to the minutes as their last annex and return its id."""
+        with self._store.write(N_("Annex “{title}” added"), title=collapse_spaces(command.title)) as unit:
+            meeting = lock_unsigned_meeting(unit, command.meeting_id)
+            media_type = mimetypes.guess_type(command.file_name)[0] or "application/octet-stream"
+            digest = store_attachment(unit.session, command.content, file_name=command.file_name, media_type=media_type)
+            if duplicates := [
+                existing for existing in queries.load_annexes(unit.session, meeting.id) if existing.digest == digest
+            ]:
+                raise DuplicateAnnexError(N_("This file is annex {number} already."), number=duplicates[0].number)
+            annex = Annex(
+                meeting_id=meeting.id, title=collapse_spaces(command.title), file_name=command.file_name, digest=digest
+            )
+            self._touch_minutes(
+                unit, meeting, build_entry_key(MinutesEntryKind.ANNEX, unit.add(annex).id), command.spot
+            )
+            return annex.id
+
+    def rename_annex(self, annex_id: int, title: str) -> None:
+        """Rename an annex; an empty title falls back to its file name."""
+        with self._store.write("") as unit:
+            annex = unit.get(Annex, annex_id)
+            meeting = lock_unsigned_meeting(unit, annex.meeting_id)
+            annex.title = collapse_spaces(title) or annex.file_name
+            unit.label(N_("Annex “{title}” renamed"), title=annex.title)
+            self._touch_minutes(unit, meeting)
+
+    def remove_annex(self, annex_id: int) -> None:
+        """Delete an annex of the minutes; later annexes are renumbered."""
+        with self._store.write("") as unit:
+            annex = unit.get(Annex, annex_id)
+            meeting = lock_unsigned_meeting(unit, annex.meeting_id)
+            unit.label(N_("Annex “{title}” removed"), title=annex.title)
+            unit.delete(annex)
+            self._touch_minutes(unit, meeting)
+
+    def _touch_minutes(
+        self, unit: WriteUnit, meeting: Meeting, key: str = "", spot: MinutesPosition | None = None
+    ) -> None:
+        """Mark a correction as a change of the minutes, and place a new fact at ``spot``. Call it last."""
+        minutes = get_or_create_minutes(unit, meeting)
+        if spot is not None:
+            facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
+            if is_linked_to_facts(facts, minutes.body):
+                minutes.body = insert_fact_reference(minutes.body, build_minutes_entries(facts), key, spot)
+        unit.touch(minutes)
+
+
+def lock_unsigned_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
+    """Lock a meeting against other workstations. Raises ``UserError`` if its minutes are signed."""
+    meeting = lock_meeting(unit, meeting_id)
+    check_minutes_not_signed(meeting)
+    return meeting
+
+
+def get_or_create_minutes(unit: WriteUnit, meeting: Meeting) -> MeetingMinutes:
+    """Return a meeting's minutes record, creating an empty draft if there is none."""
+    if meeting.minutes_state is MinutesState.NONE:
+        meeting.minutes_state = MinutesState.DRAFT
+    minutes = meeting_queries.load_minutes_record(unit.session, meeting.id)
+    return minutes or unit.add(
+        MeetingMinutes(meeting_id=meeting.id, body="", chaired_by="", secretary="", saved_at=unit.now)
+    )

@@ -1,0 +1,161 @@
+"""Define the tables of meetings: agenda, documents, roll, attendance and minutes."""
+
+from datetime import date, datetime, time
+from typing import Any
+
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
+from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.rules import (
+    AssemblyPart,
+    AttendanceStatus,
+    Ballot,
+    DocumentState,
+    MeetingState,
+    MinutesState,
+)
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+
+
+class Meeting(Record):
+    """Store a meeting with its local date and time. Convening it stores a snapshot of the statutes."""
+
+    __tablename__ = "meeting"
+    __extra__ = (UniqueConstraint("reference"),)
+
+    reference: Mapped[str]
+    body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
+    kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
+    title: Mapped[str]
+    held_on: Mapped[date] = mapped_column(index=True, info=ANNOUNCED)
+    starts: Mapped[time] = mapped_column(info=ANNOUNCED)
+    ends: Mapped[time | None] = mapped_column(default=None)
+    time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
+    room: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    street: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    postcode: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    city: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    video_link: Mapped[str] = mapped_column(default="", info=ANNOUNCED)
+    video_opens: Mapped[time | None] = mapped_column(default=None, info=ANNOUNCED)
+    rank: Mapped[int] = mapped_column(default=1)  # first or second convocation
+    convened_by: Mapped[str] = mapped_column(default="")
+    candidacy_text: Mapped[str] = mapped_column(Text, default="")
+    proxies_due_on: Mapped[date | None] = mapped_column(default=None)
+    proxies_due_at: Mapped[time | None] = mapped_column(default=None)
+    roll_on: Mapped[date | None] = mapped_column(default=None)  # when the reference day is a fixed one
+    state: Mapped[MeetingState] = mapped_column(EnumType(MeetingState), default=MeetingState.DRAFT)
+    minutes_state: Mapped[MinutesState] = mapped_column(EnumType(MinutesState), default=MinutesState.NONE)
+    statutes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    convened_on: Mapped[date | None] = mapped_column(default=None)
+    first_meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
+    candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
+    # Set only by migration 0027: meetings opened before it keep the figures that they announced.
+    quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False)
+
+
+class MeetingAgendaItem(Record):
+    __tablename__ = "agenda_item"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    position: Mapped[int]
+    title: Mapped[str]
+    details: Mapped[str] = mapped_column(Text, default="")
+    presenter: Mapped[str] = mapped_column(default="")
+    ballot: Mapped[Ballot] = mapped_column(EnumType(Ballot), default=Ballot.NONE)
+    majority: Mapped[str] = mapped_column(default="")
+    is_late: Mapped[bool] = mapped_column(default=False)  # added after the convocations were sent (AG-10)
+    part: Mapped[AssemblyPart] = mapped_column(EnumType(AssemblyPart), default=AssemblyPart.ORDINARY)
+    carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
+    subject: Mapped[AgendaSubject] = mapped_column(EnumType(AgendaSubject), default=AgendaSubject.OTHER)
+    about: Mapped[str] = mapped_column(default="")  # key of the accepted agenda suggestion, if any
+
+
+class MeetingDocument(Record):
+    """Store a document announced with the meeting, attached or still expected."""
+
+    __tablename__ = "meeting_document"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    position: Mapped[int] = mapped_column(default=0)
+    title: Mapped[str]
+    state: Mapped[DocumentState] = mapped_column(EnumType(DocumentState), default=DocumentState.EXPECTED)
+    file_name: Mapped[str] = mapped_column(default="")
+    digest: Mapped[str | None] = mapped_column(default=None)
+
+
+class Roll(Record):
+    """Store the frozen electoral roll of an assembly (AG-14), or the member list of a committee."""
+
+    __tablename__ = "roll"
+    __extra__ = (UniqueConstraint("meeting_id"),)
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
+    reference_on: Mapped[date]
+    frozen_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    college_weights: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)  # exact fractions, « 3/5 »
+
+
+class RollLine(Record):
+    """Store one member of a frozen roll, with their votes or the reasons for having none."""
+
+    __tablename__ = "roll_line"
+
+    roll_id: Mapped[int] = mapped_column(ForeignKey("roll.id"), index=True)
+    # None on a committee roll
+    membership_id: Mapped[int | None] = mapped_column(ForeignKey("membership.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    number: Mapped[str]
+    name: Mapped[str]
+    sort_key: Mapped[str] = mapped_column(NormalizedString)
+    representative: Mapped[str] = mapped_column(default="")
+    college: Mapped[str] = mapped_column(default="")
+    votes: Mapped[int] = mapped_column(default=1)
+    may_vote: Mapped[bool] = mapped_column(default=True)
+    reasons: Mapped[list[Any]] = mapped_column(Json, default=list)
+    correction: Mapped[str] = mapped_column(Text, default="")  # why the line was changed after freezing
+
+
+class Attendance(Record):
+    """Store how one party or guest attended a meeting."""
+
+    __tablename__ = "attendance"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    name: Mapped[str]
+    organisation: Mapped[str] = mapped_column(default="")
+    title: Mapped[str] = mapped_column(default="")
+    presence: Mapped[AttendanceStatus] = mapped_column(EnumType(AttendanceStatus))
+    represented_by: Mapped[str] = mapped_column(default="")
+    votes: Mapped[int] = mapped_column(default=1)
+
+
+class Annex(Record):
+    """Store a file annexed to the minutes. Annexes are numbered in the order they were added."""
+
+    __tablename__ = "annex"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    title: Mapped[str]
+    file_name: Mapped[str]
+    digest: Mapped[str]
+
+
+class MeetingMinutes(Record):
+    """Store the minutes as Markdown. Until they are signed, facts appear as placeholders."""
+
+    __tablename__ = "minutes"
+    __extra__ = (UniqueConstraint("meeting_id"),)
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
+    body: Mapped[str] = mapped_column(Text, default="")
+    chaired_by: Mapped[str] = mapped_column(default="")
+    secretary: Mapped[str] = mapped_column(default="")
+    saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    submitted_on: Mapped[date | None] = mapped_column(default=None)  # legacy column, included in old seals
+    approved_on: Mapped[date | None] = mapped_column(default=None)
+    approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
+    signed_on: Mapped[date | None] = mapped_column(default=None)

@@ -1,0 +1,109 @@
+"""Load the deadlines of a meeting and the allowed dates of its second meeting."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association import queries as association_queries
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
+from secretariat.features.meetings.planning.rules import (
+    PlanningContext,
+    compute_deadlines,
+    compute_earliest_second_meeting,
+)
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.queries.convocation_send_log import load_unsent_convocations
+from secretariat.features.meetings.rules import Ballot, DocumentState, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+
+_UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
+
+
+def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> MeetingPlan:
+    """Load the deadlines of a meeting and the agenda items that still need preparing."""
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    agenda = meeting_queries.load_agenda_records(session, meeting.id)
+    documents = meeting_queries.load_document_records(session, meeting.id)
+    election_rows = session.execute(
+        select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
+    ).all()
+    elections, items_with_election = [row.id for row in election_rows], {row.agenda_item_id for row in election_rows}
+    texts = select(Resolution.agenda_item_id).where(Resolution.meeting_id == meeting.id, Resolution.text != "")
+    items_with_text = set(session.scalars(texts))
+    unprepared = [
+        item
+        for item in agenda
+        if item.ballot is not Ballot.NONE and item.id not in items_with_election | items_with_text
+    ]
+    deadlines = compute_deadlines(
+        copy_fields(
+            PlanningContext,
+            meeting,
+            statutes=statutes,
+            territory=association_queries.load_association_detail(session).territory,
+            today=today,
+            convened_on=None if load_unsent_convocations(session, meeting.id) else meeting.convened_on,
+            has_election=bool(elections or meeting.candidacy_text) or any(is_election(item) for item in agenda),
+            agenda=tuple(item.subject for item in agenda),
+            attached=tuple(document.title for document in documents if document.state is DocumentState.ATTACHED),
+            expected=tuple(document.title for document in documents if document.state is DocumentState.EXPECTED),
+        )
+    )
+    candidates = select(func.count()).where(Candidate.election_id.in_(elections), Candidate.withdrawn_at.is_(None))
+    proxies = select(func.count()).where(Proxy.meeting_id == meeting.id, Proxy.withdrawn_at.is_(None))
+    return copy_fields(
+        MeetingPlan,
+        meeting,
+        meeting_id=meeting.id,
+        today=today,
+        deadlines=deadlines,
+        candidate_count=session.scalar(candidates) or 0 if elections else 0,
+        proxy_count=session.scalar(proxies) or 0,
+        second=load_second_meeting_window(session, meeting) if meeting.state is MeetingState.QUORUM_FAILED else None,
+        to_write=tuple(item.title for item in unprepared if not is_election(item) and not item.details.strip()),
+        to_elect=tuple(item.title for item in unprepared if is_election(item)),
+    )
+
+
+def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Meeting]:
+    """Load the draft and convened meetings from today on, nearest first."""
+    query = select(Meeting).where(Meeting.held_on >= today, Meeting.state.in_(_UPCOMING_STATES))
+    return list(session.scalars(query.order_by(Meeting.held_on, Meeting.starts, Meeting.id).limit(limit)))
+
+
+def load_second_meeting_window(session: Session, meeting: Meeting) -> SecondMeetingWindow:
+    """Load the allowed dates of the second meeting, and its id if already called (AG-11)."""
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    second_id = session.scalar(
+        select(Meeting.id).where(Meeting.first_meeting_id == meeting.id, Meeting.state != MeetingState.CANCELLED)
+    )
+    return SecondMeetingWindow(
+        first_on=meeting.held_on,
+        earliest_on=compute_earliest_second_meeting(meeting.held_on, statutes),
+        gap_days=statutes.second_gap_days,
+        is_clear=statutes.specifies_clear_days,
+        is_cautious=statutes.assumes_clear_days,
+        article=statutes.articles.get("second_gap_days", ""),
+        meeting_id=second_id,
+        latest_on=meeting.held_on + timedelta(days=within) if (within := statutes.second_within_days) else None,
+    )
+
+
+def is_election(item: MeetingAgendaItem) -> bool:
+    """Return whether an agenda item is an election that is put to a vote."""
+    return item.ballot is not Ballot.NONE and item.subject is AgendaSubject.ELECTION
+
+
+def has_earlier_meeting(session: Session, meeting: Meeting) -> bool:
+    """Return whether the same committee has a closed meeting before this one."""
+    query = select(Meeting.id).where(
+        Meeting.body_id == meeting.body_id, Meeting.state == MeetingState.CLOSED, Meeting.held_on < meeting.held_on
+    )
+    return session.scalar(query.limit(1)) is not None

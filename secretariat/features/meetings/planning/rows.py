@@ -1,0 +1,73 @@
+"""Define the read-only planning data of meetings used by screens."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, time
+
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline
+from secretariat.features.meetings.planning.rules.default_agendas import AgendaSuggestionKind
+from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SecondMeetingWindow:
+    """Hold the allowed dates of the second meeting after a failed quorum, and its id once called."""
+
+    first_on: date
+    earliest_on: date
+    gap_days: int
+    is_clear: bool
+    is_cautious: bool = False
+    article: str
+    meeting_id: int | None
+    latest_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingPlan:
+    """Hold the deadlines and unprepared items of a meeting; ``second`` is set if the quorum failed."""
+
+    meeting_id: int
+    reference: str
+    kind: MeetingKind
+    title: str
+    state: MeetingState
+    held_on: date
+    starts: time
+    today: date
+    deadlines: tuple[MeetingDeadline, ...]
+    candidate_count: int
+    proxy_count: int
+    second: SecondMeetingWindow | None
+    to_write: tuple[str, ...] = ()  # items to be voted whose resolution has no text
+    to_elect: tuple[str, ...] = ()  # elections without seats and candidates
+
+    @property
+    def overdue_deadlines(self) -> tuple[MeetingDeadline, ...]:
+        """Return the mandatory deadlines that were missed."""
+        return tuple(
+            deadline
+            for deadline in self.deadlines
+            if deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaSuggestion:
+    """Describe an agenda item suggested from earlier meetings; ``why`` gives its origin."""
+
+    key: str
+    kind: AgendaSuggestionKind
+    title: str
+    details: str
+    why: str
+    presenter: str
+    ballot: Ballot
+    part: AssemblyPart
+    subject: AgendaSubject = AgendaSubject.OTHER
+    about: str = ""
+    majority: str = ""
+    item_id: int | None = None

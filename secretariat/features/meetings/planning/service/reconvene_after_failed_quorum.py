@@ -1,0 +1,91 @@
+"""Copy a meeting to another date after a failed quorum (AG-11)."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import _
+from secretariat.db.model_base import Record
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
+
+
+def create_second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: date, starts: time) -> Meeting:
+    """Create the second meeting with the agenda, documents, resolutions and candidates of the first.
+
+    Proxies are copied if the statutes carry them over. Attendance and results are not copied.
+    """
+    announced = {name: getattr(first, name) for name in Meeting.list_announced_columns()} | {
+        "held_on": held_on,
+        "starts": starts,
+    }
+    second = unit.add(
+        Meeting(
+            reference=reference,
+            title=_("{title}, second meeting", title=first.title),
+            body_id=first.body_id,
+            kind=first.kind,
+            time_zone=first.time_zone,
+            convened_by=first.convened_by,
+            rank=2,
+            first_meeting_id=first.id,
+            **announced,
+        )
+    )
+    new_item_ids: dict[int | None, int | None] = {None: None}
+    for item in meeting_queries.load_agenda_records(unit.session, first.id):
+        new_item_ids[item.id] = _copy_record(unit, item, meeting_id=second.id, is_late=False).id
+    for document in meeting_queries.load_document_records(unit.session, first.id):
+        _copy_record(unit, document, meeting_id=second.id)
+    if meeting_queries.load_meeting_statutes(unit.session, first).proxies_carry_over:
+        for proxy in _load_meeting_records(unit, Proxy, first.id):
+            if proxy.withdrawn_at is None and not proxy.is_given_in_session:
+                _copy_record(unit, proxy, meeting_id=second.id)
+    new_slate_ids: dict[int | None, int | None] = {None: None}
+    for election in _load_meeting_records(unit, Election, first.id):
+        copied = _copy_record(
+            unit,
+            election,
+            meeting_id=second.id,
+            agenda_item_id=new_item_ids.get(election.agenda_item_id),
+            is_closed=False,
+        )
+        query = select(Candidate).where(Candidate.election_id == election.id, Candidate.withdrawn_at.is_(None))
+        for candidate in unit.session.scalars(query.order_by(Candidate.id)):
+            _copy_record(unit, candidate, election_id=copied.id, elected_in=None, mandate_id=None, drawn_rank=None)
+        if election.kind is ElectionKind.TOGETHER:
+            new_slate_ids[election.id] = copied.id
+    for resolution in _load_meeting_records(unit, Resolution, first.id):
+        if resolution.state is not ResolutionState.WITHDRAWN and resolution.election_id in new_slate_ids:
+            _copy_record(
+                unit,
+                resolution,
+                meeting_id=second.id,
+                agenda_item_id=new_item_ids.get(resolution.agenda_item_id),
+                state=ResolutionState.PENDING,
+                opened_at=None,
+                closed_at=None,
+                figures=None,
+                explanation="",
+                is_late=False,
+                earlier=None,
+                settled="",
+                election_id=new_slate_ids[resolution.election_id],
+            )
+    return second
+
+
+def _load_meeting_records(unit: WriteUnit, model: Any, meeting_id: int) -> Any:
+    return unit.session.scalars(select(model).where(model.meeting_id == meeting_id).order_by(model.id)).all()
+
+
+def _copy_record(unit: WriteUnit, row: Record, **changes: Any) -> Any:
+    """Add a copy of a record, overriding the columns given in ``changes``."""
+    return unit.add(type(row)(**type(row).column_values(row) | changes))

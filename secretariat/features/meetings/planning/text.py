@@ -1,0 +1,117 @@
+"""Format the deadlines before a meeting, their status and their computation."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month
+from secretariat.features.meetings.planning.rows import SecondMeetingWindow
+from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.rules import ConvocationDeadline
+from secretariat.features.meetings.text import (
+    append_safety_day,
+    capitalise_first,
+    explain_sending_deadline,
+    format_article,
+)
+
+_STATUS_LABELS = {
+    DeadlineStatus.DONE: N_("completed"),
+    DeadlineStatus.LATE: N_("late"),
+    DeadlineStatus.TODAY: N_("today"),
+    DeadlineStatus.COMING: N_("to come"),
+    DeadlineStatus.CLOSED: N_("closed"),
+}
+
+
+def format_deadline_name(deadline: MeetingDeadline) -> str:
+    """Return the translated name of a deadline, e.g. « Dernier jour d’envoi »."""
+    return _(deadline.step.label)
+
+
+def format_deadline_status(deadline: MeetingDeadline) -> str:
+    """Format the status of a deadline, e.g. « dans 12 jours », « en retard de 3 jours » or « fait »."""
+    if deadline.status is DeadlineStatus.COMING:
+        return ngettext("in {count} day", "in {count} days", deadline.days_left)
+    if deadline.status is DeadlineStatus.LATE and deadline.is_advisory:
+        return _("past")
+    if deadline.status is DeadlineStatus.LATE:
+        return ngettext("{count} day late", "{count} days late", -deadline.days_left)
+    return _(_STATUS_LABELS[deadline.status])
+
+
+def format_late_warning(deadline: MeetingDeadline) -> str:
+    """Explain how a deadline breaks the statutes; empty if it does not.
+
+    Example: « Trop tard : le préavis serait de 13 jours, l’article 9 en demande 15. »
+    """
+    if not deadline.breaks_rule:
+        return ""
+    if deadline.step is PlanningStep.CANDIDACIES:
+        return _("The statutes close candidacies on {date}.", date=format_date(deadline.ruled_on))
+    actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
+    requirement = (
+        _("{article} asks for {days}", article=format_article(deadline.article), days=deadline.days)
+        if deadline.article
+        else _("the statutes ask for {days}", days=deadline.days)
+    )
+    if deadline.status is DeadlineStatus.DONE:
+        return _("Sent too late: the notice was of {given}, {asks}.", given=actual_notice, asks=requirement)
+    return _("Too late: the notice would be of {given}, {asks}.", given=actual_notice, asks=requirement)
+
+
+def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
+    """Describe the rule behind a deadline, e.g. « 15 jours francs avant le 17 juin 2027 (art. 9) »."""
+    if deadline.step is PlanningStep.MEETING:
+        return ""
+    if deadline.is_chosen:
+        return _("Day chosen for this meeting")
+    days = (
+        ngettext("{count} clear day", "{count} clear days", deadline.days)
+        if deadline.is_clear
+        else ngettext("{count} day", "{count} days", deadline.days)
+    )
+    days = append_safety_day(days, deadline.is_cautious)
+    text = _("{days} before {date}", days=days, date=format_date(held_on))
+    if deadline.on != deadline.raw_on:
+        text = _("{text}, moved back from {date}, not worked", text=text, date=format_short_day_month(deadline.raw_on))
+    if deadline.is_advisory and not deadline.article:
+        return _("{text} (advised)", text=text)
+    return f"{text} ({deadline.article})" if deadline.article else text
+
+
+def explain_deadline(deadline: MeetingDeadline, held_on: date) -> tuple[str, ...]:
+    """Explain how a deadline is computed: in steps for the sending date, in one line otherwise."""
+    if deadline.step is not PlanningStep.SENDING:
+        text = format_deadline_rule(deadline, held_on)
+        return (text,) if text else ()
+    limit = copy_fields(
+        ConvocationDeadline, deadline, last_on=deadline.on, notice_days=deadline.days, is_advised=deadline.is_advisory
+    )
+    return explain_sending_deadline(limit, held_on)
+
+
+def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
+    """State when the second meeting may be held after a failed quorum.
+
+    Example: « 15 jours francs après le 17 juin 2027 : à partir du samedi 3 juillet 2027 (art. 12). »
+    """
+    article_suffix = f" ({second.article})" if second.article else ""
+    if second.latest_on is not None:
+        return _("To be called by {date}{article}.", date=format_long_date(second.latest_on), article=article_suffix)
+    if not second.gap_days:
+        return _("No time is set before a second meeting: it is convened with the same notice as the first.")
+    days = (
+        ngettext("{count} clear day", "{count} clear days", second.gap_days)
+        if second.is_clear
+        else ngettext("{count} day", "{count} days", second.gap_days)
+    )
+    text = _(
+        "{days} after {date}: from {earliest} on",
+        days=capitalise_first(append_safety_day(days, second.is_cautious)),
+        date=format_date(second.first_on),
+        earliest=format_long_date(second.earliest_on),
+    )
+    return f"{text}{article_suffix}."

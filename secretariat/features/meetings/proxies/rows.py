@@ -1,0 +1,42 @@
+"""Define the read-only data shown on the proxies screen."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyRow:
+    """Describe a proxy and its status at a given time; ``holder`` is empty for a blank proxy."""
+
+    id: int
+    version: int
+    giver_id: int
+    giver: str
+    giver_number: str
+    giver_votes: int
+    sort_key: str
+    holder_id: int | None
+    holder: str
+    original_holder: str  # the holder named on the form, if someone else votes with it
+    dated_on: date | None
+    received_at: datetime
+    is_given_in_session: bool
+    standing: ProxyStatus
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxiesDetail:
+    """Hold the proxies of a meeting, with the numbers of valid, unassigned and refused ones."""
+
+    meeting_id: int
+    limit: int | None
+    article: str
+    due_at: datetime | None
+    rows: tuple[ProxyRow, ...]
+    counting: int
+    open_count: int
+    refused: int

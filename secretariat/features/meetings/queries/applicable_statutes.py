@@ -1,0 +1,97 @@
+"""Load the statutory rules that apply to a meeting, to one of its parts or to one vote."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.rules import AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    SPECIAL_RULE_SUBJECTS,
+    AgendaSubject,
+    adapt_statutes_to_subject,
+)
+
+_EXTRAORDINARY_PART_KEY = "extraordinary_part"
+
+
+def find_next_vote_requiring_dues(session: Session, on: date) -> date | None:
+    """Return the date of the next assembly at which only paid-up members may vote, or None."""
+    query = select(Meeting).where(
+        Meeting.kind.in_(ASSEMBLIES), Meeting.held_on > on, Meeting.state != MeetingState.CANCELLED
+    )
+    coming = session.scalars(query.order_by(Meeting.held_on))
+    return next(
+        (meeting.held_on for meeting in coming if queries.load_meeting_statutes(session, meeting).requires_up_to_date),
+        None,
+    )
+
+
+def requires_minutes_approval(session: Session, meeting: Meeting, on: date) -> bool:
+    """Return whether the statutes on a date require a later meeting to approve the minutes.
+
+    The minutes of a meeting without a quorum never need approval.
+    """
+    if meeting.state is MeetingState.QUORUM_FAILED:
+        return False
+    return association_queries.load_statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
+
+
+def build_statutes_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
+    """Serialise the rules that a meeting stores when convened, so that later edits do not affect it."""
+    snapshot = queries.load_meeting_statutes(session, meeting).to_json()
+    if meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED):
+        snapshot[_EXTRAORDINARY_PART_KEY] = _load_extraordinary_statutes(session, meeting).to_json()
+    return snapshot
+
+
+def load_statutes_for_part(
+    session: Session, meeting: Meeting, part: AssemblyPart, item_id: int | None = None
+) -> Statutes:
+    """Load the rules for one part of a meeting, or for the vote on one agenda item.
+
+    The extraordinary part of a mixed assembly follows the extraordinary rules (AG-4). So does any amendment of the
+    statutes or dissolution, with the quorum and majority for that subject.
+    """
+    item = session.get(MeetingAgendaItem, item_id) if item_id is not None and meeting.kind in ASSEMBLIES else None
+    return load_statutes_for_subject(session, meeting, part, AgendaSubject.OTHER if item is None else item.subject)
+
+
+def load_statutes_for_subject(
+    session: Session, meeting: Meeting, part: AssemblyPart, subject: AgendaSubject
+) -> Statutes:
+    """Load the rules for a vote on a subject. Only assemblies have subject-specific rules."""
+    subject = subject if meeting.kind in ASSEMBLIES else AgendaSubject.OTHER
+    is_extraordinary = subject in SPECIAL_RULE_SUBJECTS or (
+        meeting.kind is MeetingKind.MIXED and part is AssemblyPart.EXTRAORDINARY
+    )
+    rules = (
+        _load_extraordinary_statutes(session, meeting)
+        if is_extraordinary
+        else queries.load_meeting_statutes(session, meeting)
+    )
+    return adapt_statutes_to_subject(rules, subject)
+
+
+def list_vote_statutes(session: Session, meeting: Meeting) -> list[Statutes]:
+    """Return the rules that a vote may follow besides the meeting's own: by part, and by subject on the agenda."""
+    subjects = {item.subject for item in queries.load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
+    if meeting.kind is MeetingKind.MIXED:
+        subjects.add(AgendaSubject.OTHER)
+    return [load_statutes_for_subject(session, meeting, AssemblyPart.EXTRAORDINARY, subject) for subject in subjects]
+
+
+def _load_extraordinary_statutes(session: Session, meeting: Meeting) -> Statutes:
+    if meeting.statutes is not None and _EXTRAORDINARY_PART_KEY in meeting.statutes:
+        return Statutes.from_json(meeting.statutes[_EXTRAORDINARY_PART_KEY])
+    if meeting.kind is MeetingKind.EXTRAORDINARY or (meeting.kind is MeetingKind.ORDINARY and meeting.statutes):
+        return queries.load_meeting_statutes(session, meeting)
+    other = association_queries.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
+    return other.for_second_meeting() if meeting.rank == 2 else other

@@ -1,0 +1,39 @@
+"""Name the officer or committee that convenes a meeting under the statutes (AG-3)."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.association.rules import ConveningOrgan, Statutes
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Gender, infer_gender
+
+
+def load_convener_label(session: Session, statutes: Statutes, on: date) -> str:
+    """Name the convening authority, e.g. « la présidente » or « le bureau ».
+
+    Returns an empty string if the president convenes and none is in office on that date.
+    """
+    if statutes.convening_organ is not ConveningOrgan.PRESIDENT:
+        return {
+            ConveningOrgan.SECRETARY: pgettext("convener", "the secretary"),
+            ConveningOrgan.BUREAU: _("the bureau"),
+            ConveningOrgan.BOARD: _("the board of directors"),
+            ConveningOrgan.MEMBERS: _("the members who asked for it"),
+        }[statutes.convening_organ]
+    in_office = [row for row in load_mandate_rows(session, on) if row.is_sitting]
+    presidents = {row.person_id for row in in_office if row.function is MandateFunction.PRESIDENT}
+    chairs = presidents or {row.person_id for row in in_office if row.function is MandateFunction.CO_PRESIDENT}
+    if not chairs:
+        return ""
+    civilities = session.scalars(select(Party.civility).where(Party.id.in_(chairs))).all()
+    are_women = all(infer_gender(civility) is Gender.WOMAN for civility in civilities)
+    if not presidents:
+        return pgettext("feminine", "the co-presidents") if are_women else _("the co-presidents")
+    return pgettext("feminine", "the president") if are_women else _("the president")

@@ -1,0 +1,173 @@
+"""Load the recipients of a convocation, with their channel and address."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import not_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.postal_addresses import get_address_country
+from secretariat.features.association.queries import load_association_detail
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries import load_meeting_statutes
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.queries.members_to_convene import CONVENED_STATES, is_member_after
+from secretariat.features.meetings.rows import RecipientRow, RollDetail
+from secretariat.features.meetings.rules import Reason, RollEntry
+from secretariat.features.members.models import Membership, Party, PartyAddress
+from secretariat.features.members.queries.addressees import ContactInfo, build_addressee, load_role_holders
+from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.rules import AddressKind, Channel, PartyKind, State
+
+
+def load_convocation_recipients(
+    session: Session, meeting: Meeting, roll: RollDetail, *, today: date, with_candidates: bool
+) -> tuple[RecipientRow, ...]:
+    """Load the members of the assembly or committee to convene, sorted by name.
+
+    ``with_candidates`` adds the applicants for membership.
+    """
+    query = select_current_convocations(meeting.id, Message.party_id, Mailing.created_at, Message.sent_on)
+    zone = ZoneInfo(meeting.time_zone)
+    issued: dict[int, date] = {}
+    sent: dict[int, date] = {}
+    for party_id, issued_at, sent_on in session.execute(query.order_by(Mailing.created_at)):
+        issued[party_id] = issued_at.astimezone(zone).date()
+        if sent_on is not None:
+            sent[party_id] = sent_on
+    people, mailboxes = load_role_holders(session, today), MemberEmailResolver(session, today)
+    postal = {
+        address.party_id: address
+        for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == AddressKind.POSTAL))
+    }
+    entries = {entry.party_id: entry for entry in roll.entries}
+    home_country = get_address_country(load_association_detail(session).address)
+    rows = [
+        _build_recipient(
+            party,
+            number=number,
+            entry=entries.get(party.id),
+            counts_without_vote=party.id in roll.non_voter_ids,
+            email=(
+                mailboxes.get_organisation_email(party.id, party.email)
+                if party.kind is PartyKind.ORGANISATION
+                else mailboxes.get_person_email(party.id, party.email, organisation.id if organisation else None)
+            ),
+            people=people.get(organisation.id if organisation else party.id, ()),
+            postal=postal.get(organisation.id if organisation else party.id),
+            organisation=organisation,
+            home_country=home_country,
+            is_candidate=is_candidate,
+            issued_on=issued.get(party.id),
+            sent_on=sent.get(party.id),
+        )
+        for party, number, is_candidate, organisation in _iter_convened_parties(session, meeting, roll, with_candidates)
+    ]
+    if not load_meeting_statutes(session, meeting).notice_by_email:
+        rows = [replace(row, channel=Channel.PAPER) if row.channel is Channel.EMAIL else row for row in rows]
+    return tuple(sorted(rows, key=lambda row: (row.sort_key, row.number, row.id)))
+
+
+def load_departing_members(session: Session, meeting: Meeting) -> tuple[Addressee, ...]:
+    """Load, as excluded addressees, the current members who will have left by an assembly's date."""
+    if meeting.kind not in ASSEMBLIES:
+        return ()
+    query = (
+        select(Party.id, Party.name, Party.sort_key, Membership.number, Membership.left_on)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Membership.state.in_(CONVENED_STATES), not_(is_member_after(meeting.held_on)))
+        .order_by(Party.sort_key, Party.id)
+    )
+    return tuple(
+        Addressee(
+            party_id=party_id,
+            name=name,
+            sort_key=sort_key,
+            number=number,
+            may_be_included=False,
+            exclusion_reason=(N_("leaves the association on {date}"), {"date": format_short_date(left_on)}),
+        )
+        for party_id, name, sort_key, number, left_on in session.execute(query)
+        if left_on is not None
+    )
+
+
+def _iter_convened_parties(
+    session: Session, meeting: Meeting, roll: RollDetail, with_candidates: bool
+) -> Iterable[tuple[Party, str, bool, Party | None]]:
+    if meeting.kind not in ASSEMBLIES:
+        seats = {seat.person_id: seat.organisation_id for seat in load_meeting_mandates(session, meeting)}
+        parties = {
+            party.id: party
+            for party in session.scalars(
+                select(Party).where(
+                    Party.id.in_({*seats, *(represented_id for represented_id in seats.values() if represented_id)})
+                )
+            )
+        }
+        return [
+            (parties[person_id], "", False, parties[organisation_id] if organisation_id else None)
+            for person_id, organisation_id in seats.items()
+        ]
+    states = (*CONVENED_STATES, State.CANDIDATE) if with_candidates else CONVENED_STATES
+    query = select(Party, Membership.number, Membership.state).join(Membership, Membership.party_id == Party.id)
+    on_roll = {entry.party_id for entry in roll.entries}
+    # Fetch in chunks: thousands of full records take more memory than the rows built from them.
+    result = session.execute(
+        query.where(Membership.state.in_(states), is_member_after(meeting.held_on)),
+        execution_options={"yield_per": 500},
+    )
+    return (
+        (party, number, state is State.CANDIDATE, None)
+        for party, number, state in result
+        if roll.frozen_at is None or party.id in on_roll or state is State.CANDIDATE
+    )
+
+
+def _build_recipient(
+    party: Party,
+    *,
+    number: str,
+    entry: RollEntry | None,
+    counts_without_vote: bool,
+    email: str,
+    people: Sequence[ContactInfo],
+    postal: PartyAddress | None,
+    organisation: Party | None,
+    is_candidate: bool,
+    issued_on: date | None,
+    sent_on: date | None,
+    home_country: str,
+) -> RecipientRow:
+    reader = build_addressee(
+        party, number=number, email=email, people=people, postal=postal, home=home_country, organisation=organisation
+    )
+    if is_candidate:
+        reasons: tuple[Reason, ...] = ((N_("candidate, not yet a member"), {}),)
+    else:
+        reasons = entry.reasons if entry else ((N_("not on the roll"), {}),)
+    return copy_fields(
+        RecipientRow,
+        reader,
+        id=party.id,
+        votes=entry.votes if entry else 0,
+        may_vote=entry is not None and entry.may_vote,
+        reasons=reasons,
+        counts_without_vote=counts_without_vote,
+        is_candidate=is_candidate,
+        issued_on=issued_on,
+        sent_on=sent_on,
+        organisation_id=party.id if reader.is_organisation else organisation.id if organisation else None,
+        organisation=(party if reader.is_organisation else organisation or party).name,
+    )

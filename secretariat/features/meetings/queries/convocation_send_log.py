@@ -1,0 +1,82 @@
+"""Query the convocation messages, the only record of what was sent to whom (AG-9)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.statement_cache import Query, alias, cache_statement
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rows import ConvocationLogRow
+from secretariat.features.members.models import Membership, Party
+
+CONVOCATION = "convocation"
+"""The mailing kind of convocations."""
+
+
+def select_all_convocations(meeting_id: int | None, *columns: Any) -> Select[Any]:
+    """Build a query for all convocation messages of a meeting, or of every meeting if None."""
+    query = (
+        select(*columns)
+        .join_from(Message, Mailing)
+        .where(Mailing.kind == CONVOCATION, Mailing.about_table == Meeting.__tablename__)
+    )
+    return query if meeting_id is None else query.where(Mailing.about_id == meeting_id)
+
+
+def select_current_convocations(meeting_id: int | None, *columns: Any) -> Select[Any]:
+    """Build a query for the convocations that were neither withdrawn nor superseded while unsent."""
+    return select_all_convocations(meeting_id, *columns).where(_is_current())
+
+
+@cache_statement
+def _is_current() -> ColumnElement[bool]:
+    later, later_mailing = alias(Message, "later"), alias(Mailing, "its")
+    is_followed = exists().where(
+        later.party_id == Message.party_id,
+        later.id > Message.id,
+        later.state != MessageState.WITHDRAWN,
+        later_mailing.id == later.mailing_id,
+        later_mailing.kind == Mailing.kind,
+        later_mailing.about_table == Mailing.about_table,
+        later_mailing.about_id == Mailing.about_id,
+    )
+    return (Message.state != MessageState.WITHDRAWN) & (Message.sent_on.is_not(None) | ~is_followed)
+
+
+def load_unsent_convocations(session: Session, meeting_id: int) -> list[Message]:
+    """Load the convocation messages of a meeting that are not marked as sent."""
+    return list(session.scalars(_select_unsent(meeting_id)))
+
+
+@cache_statement
+def _select_unsent(meeting_id: int) -> Query:
+    return select_current_convocations(meeting_id, Message).where(Message.sent_on.is_(None))
+
+
+def load_convocation_log(session: Session, meeting_id: int) -> tuple[ConvocationLogRow, ...]:
+    """Load all convocations issued for a meeting, latest first (AG-9)."""
+    number = (
+        select(func.max(Membership.number)).where(Membership.party_id == Party.id).correlate(Party).scalar_subquery()
+    )
+    query = (
+        select_all_convocations(meeting_id, Message, Mailing, Party.name, number)
+        .join(Party, Party.id == Message.party_id)
+        .order_by(Mailing.created_at.desc(), Party.sort_key, Message.id)
+    )
+    return tuple(
+        copy_fields(
+            ConvocationLogRow,
+            message,
+            number=member_number or "",
+            name=name,
+            issued_at=mailing.created_at,
+            is_erratum=mailing.is_erratum,
+        )
+        for message, mailing, name, member_number in session.execute(query)
+    )

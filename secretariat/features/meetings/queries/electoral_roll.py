@@ -1,0 +1,282 @@
+"""Load the electoral roll: members on a date, their representatives and their right to vote."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import N_
+from secretariat.features.association.rules import ASSEMBLIES, Statutes
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.rules import DuesStatusResult
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.models import Attendance, Meeting, RollLine
+from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.members_to_convene import is_member_after
+from secretariat.features.meetings.rows import RollDetail
+from secretariat.features.meetings.rules import (
+    AttendanceStatus,
+    Reason,
+    RollEntry,
+    Voter,
+    build_electoral_roll,
+    compute_quorum_figures,
+    compute_roll_reference_date,
+)
+from secretariat.features.members.models import Category, College, Membership, MembershipState, Party, PartyMerge
+from secretariat.features.members.queries.addressees import find_contact_name_by_role, load_role_holders
+from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+
+
+def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> RollDetail:
+    """Load the frozen electoral roll of a meeting, or else a forecast of it.
+
+    For a committee, the forecast lists the members in office on the date of the meeting.
+    """
+    reference_on = compute_roll_reference_date(
+        statutes, held_on=meeting.held_on, convened_on=meeting.convened_on, fixed_on=meeting.roll_on, today=today
+    )
+    frozen = queries.load_roll_record(session, meeting.id)
+    if frozen is None and meeting.kind not in ASSEMBLIES:
+        reference_on = meeting.held_on
+        entries = _load_committee_entries(session, meeting)
+    elif frozen is None:
+        members = load_voters(session, reference_on, statutes.requires_up_to_date, held_on=meeting.held_on)
+        entries = _build_entries(session, meeting, members, reference_on, statutes)
+    else:
+        reference_on = frozen.reference_on
+        entries = load_frozen_entries(session, frozen.id)
+    quorums = [compute_quorum_figures(entries, statutes)]
+    if meeting.quorum_counts_voters_only:
+        quorums = [replace(quorums[0], non_voter_ids=frozenset())]
+    elif quorums[0].without_vote_count:
+        quorums += [compute_quorum_figures(entries, rules) for rules in list_vote_statutes(session, meeting)]
+    return RollDetail(
+        meeting_id=meeting.id,
+        reference_on=reference_on,
+        frozen_at=None if frozen is None else frozen.frozen_at,
+        entries=entries,
+        quorum=quorums[0],
+        non_voter_ids=frozenset(party_id for quorum in quorums for party_id in quorum.non_voter_ids),
+        non_voting_giver_ids=frozenset(
+            party_id for quorum in quorums if quorum.counts_represented for party_id in quorum.non_voter_ids
+        ),
+    )
+
+
+def load_missing_roll_entries(
+    session: Session, meeting: Meeting, statutes: Statutes, today: date
+) -> tuple[RollEntry, ...]:
+    """Load the members missing from an assembly's frozen roll, evaluated at its reference date."""
+    frozen = queries.load_roll_record(session, meeting.id)
+    if frozen is None or meeting.kind not in ASSEMBLIES:
+        return ()
+    listed_ids = set(session.scalars(select(RollLine.party_id).where(RollLine.roll_id == frozen.id)))
+    missing = {
+        voter.party_id: voter
+        for day in (today, frozen.reference_on)
+        for voter in load_voters(session, day, statutes.requires_up_to_date, held_on=meeting.held_on)
+        if voter.party_id not in listed_ids
+    }
+    return _build_entries(session, meeting, list(missing.values()), frozen.reference_on, statutes)
+
+
+def _build_entries(
+    session: Session, meeting: Meeting, members: Sequence[Voter], reference_on: date, statutes: Statutes
+) -> tuple[RollEntry, ...]:
+    if statutes.one_vote_each:
+        members = [voter if voter.votes <= 1 else replace(voter, votes=1) for voter in members]
+    return build_electoral_roll(
+        members,
+        reference_on=reference_on,
+        requires_up_to_date=statutes.requires_up_to_date,
+        seniority_months=statutes.voting_seniority_months,
+        admissions_by_board=statutes.admissions_by_board,
+        organisations_vote=statutes.organisations_vote,
+        attended=_load_recent_attendee_ids(session, meeting.held_on) if statutes.requires_attendance else None,
+    )
+
+
+def _load_recent_attendee_ids(session: Session, held_on: date) -> frozenset[int] | None:
+    """Return the parties who attended an assembly in the previous year; None if none is recorded."""
+    query = select(Attendance.party_id).join(Meeting, Meeting.id == Attendance.meeting_id)
+    query = query.where(
+        Meeting.kind.in_(ASSEMBLIES),
+        Meeting.held_on >= add_months(held_on, -12),
+        Meeting.held_on < held_on,
+        Attendance.presence.in_((AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)),
+    )
+    merged_query = select(PartyMerge.kept_id).where(PartyMerge.absorbed_id.in_(query))
+    return frozenset(filter(None, session.scalars(query.union(merged_query)))) or None
+
+
+def load_frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]:
+    """Load the entries of a frozen roll, sorted by name."""
+    # Select plain columns for speed: this runs constantly during a meeting.
+    query = select(
+        RollLine.membership_id,
+        RollLine.party_id,
+        RollLine.number,
+        RollLine.name,
+        RollLine.sort_key,
+        RollLine.representative,
+        RollLine.college,
+        RollLine.votes,
+        RollLine.may_vote,
+        RollLine.reasons,
+    ).where(RollLine.roll_id == roll_id)
+    lines = sorted(session.execute(query), key=lambda line: (line.sort_key, line.number))
+    return tuple(
+        RollEntry(
+            membership_id=membership_id or 0,
+            party_id=party_id,
+            number=number,
+            name=name,
+            sort_key=sort_key,
+            representative=representative,
+            college=college,
+            votes=votes,
+            may_vote=may_vote,
+            reasons=tuple((message, values) for message, values in reasons),
+        )
+        for membership_id, party_id, number, name, sort_key, representative, college, votes, may_vote, reasons in lines
+    )
+
+
+def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date) -> list[Voter]:
+    """Load the active and suspended members on a date, with their unpaid dues if ``checks_dues``.
+
+    Members who have left by ``held_on`` are excluded.
+    """
+    # Select plain columns for speed: every forecast may read ten thousand members.
+    query = (
+        select(
+            Membership.id,
+            Membership.party_id,
+            Membership.number,
+            Membership.state,
+            Membership.state_since,
+            Membership.joined_on,
+            Party.name,
+            Party.sort_key,
+            Category.name,
+            Category.is_voting,
+            Category.votes,
+            College.name,
+            Membership.admitted_on,
+            Membership.admitted_by,
+            Party.kind,
+        )
+        .join(Party, Party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .outerjoin(College, College.id == Membership.college_id)
+        .where(is_member_after(max(on, held_on)))
+    )
+    earlier = _load_earlier_states(session, on)
+    dues_statuses = load_dues_statuses(session, on) if checks_dues else {}
+    people = load_role_holders(session, on)
+    rows: list[Voter] = []
+    for (
+        membership_id,
+        party_id,
+        number,
+        present_state,
+        state_since,
+        joined_on,
+        name,
+        sort_key,
+        category,
+        is_voting,
+        votes,
+        college,
+        admitted_on,
+        admitted_by,
+        kind,
+    ) in session.execute(query):
+        is_later = state_since is not None and state_since > on
+        state = earlier.get(membership_id, present_state) if is_later else present_state
+        if state not in (State.ACTIVE, State.SUSPENDED):
+            continue
+        rows.append(
+            Voter(
+                membership_id=membership_id,
+                party_id=party_id,
+                number=number,
+                name=name,
+                sort_key=sort_key,
+                category=category,
+                is_voting_category=is_voting,
+                votes=votes,
+                representative=find_contact_name_by_role(people.get(party_id, ()), ContactRoleKind.REPRESENTATIVE),
+                college=college or "",
+                joined_on=joined_on,
+                is_suspended=state is State.SUSPENDED,
+                unpaid=_build_unpaid_reason(dues_statuses.get(party_id)),
+                # Older memberships record the admitting committee, but often no date.
+                is_admission_decided=admitted_on <= on if admitted_on is not None else bool(admitted_by),
+                is_organisation=kind is PartyKind.ORGANISATION,
+            )
+        )
+    return rows
+
+
+def load_join_dates(session: Session) -> dict[int, date]:
+    """Return the start date of each party's latest membership, by party id."""
+    query = select(Membership.party_id, Membership.joined_on).where(Membership.joined_on.is_not(None))
+    return {row.party_id: row.joined_on for row in session.execute(query.order_by(Membership.id))}
+
+
+def load_college_weights(session: Session) -> dict[str, str]:
+    """Return the voting weight, such as « 3/5 », of each weighted college by name (AG-28)."""
+    query = select(College.name, College.weight).where(College.weight != "").order_by(College.position, College.id)
+    return {row.name: row.weight for row in session.execute(query)}
+
+
+def _load_earlier_states(session: Session, on: date) -> dict[int, State]:
+    """Return the state on a date of each membership whose current state began later."""
+    query = (
+        select(MembershipState.membership_id, MembershipState.state)
+        .join(Membership, Membership.id == MembershipState.membership_id)
+        .where(Membership.state_since > on, MembershipState.since <= on)
+        .order_by(MembershipState.since, MembershipState.id)
+    )
+    return {row[0]: row[1] for row in session.execute(query)}
+
+
+def _build_unpaid_reason(status: DuesStatusResult | None) -> Reason | None:
+    """Explain why dues bar a vote, using only strings so that a frozen roll can store the reason."""
+    if status is None or status.is_up_to_date:
+        return None
+    message, values = status.reason
+    if all(isinstance(value, str) for value in values.values()):
+        return message, dict(values)
+    return N_("{year} dues partly paid"), {"year": str(status.year)}
+
+
+def _load_committee_entries(session: Session, meeting: Meeting) -> tuple[RollEntry, ...]:
+    return tuple(
+        RollEntry(
+            membership_id=0,
+            party_id=seat.person_id,
+            number="",
+            name=seat.person,
+            sort_key=seat.sort_key,
+            representative=seat.organisation,
+            college=seat.title,
+            votes=1,
+            may_vote=True,
+        )
+        for seat in load_meeting_mandates(session, meeting)
+    )
+
+
+def serialize_reasons(reasons: Sequence[tuple[str, Mapping[str, Any]]]) -> list[list[Any]]:
+    """Convert the reasons for having no vote to the JSON lists stored in a frozen roll."""
+    return [[message, dict(values)] for message, values in reasons]

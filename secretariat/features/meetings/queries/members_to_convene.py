@@ -1,0 +1,96 @@
+"""Find the members to convene to a meeting, including those missed by the first mailing."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.rules import SENT_STATES
+from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules import State
+
+CONVENED_STATES = (State.ACTIVE, State.SUSPENDED)
+
+
+def is_member_after(day: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a membership has no departure on or before a date."""
+    return or_(Membership.left_on.is_(None), Membership.left_on > day)
+
+
+def select_joined_after(day: date) -> Select[int]:
+    """Build a query for the ids of the parties who joined after a date.
+
+    Convening them after the sending deadline does not make the convocation late.
+    """
+    return select(Membership.party_id).where(Membership.joined_on > day)
+
+
+def count_remaining_recipients(session: Session, meeting: Meeting) -> int:
+    """Count the members not yet reached by a convocation, excluding applicants."""
+    reached_query = select_current_convocations(meeting.id, Message.party_id).where(
+        Message.state.in_(SENT_STATES), Message.party_id.is_not(None)
+    )
+    if meeting.kind not in ASSEMBLIES:
+        reached_ids = set(session.scalars(reached_query))
+        return sum(seat.person_id not in reached_ids for seat in load_meeting_mandates(session, meeting))
+    query = (
+        select(func.count())
+        .select_from(Membership)
+        .where(_is_convened(meeting), Membership.party_id.not_in(reached_query))
+    )
+    return session.scalar(query) or 0
+
+
+def load_unconvened_names(session: Session, meeting: Meeting, today: date) -> tuple[str, ...]:
+    """Return the sorted names of the members left out of an upcoming meeting's convocation.
+
+    If no sent convocation is recorded, only the members who joined afterwards are returned.
+    """
+    if meeting.state is not MeetingState.CONVENED or meeting.convened_on is None or meeting.held_on <= today:
+        return ()
+    recipients_query = select_current_convocations(meeting.id, Message.party_id)
+    has_sent_messages = (
+        session.scalar(recipients_query.where(Message.sent_on <= meeting.convened_on).limit(1)) is not None
+    )
+    if meeting.kind not in ASSEMBLIES:
+        if not has_sent_messages:
+            return ()
+        recipient_ids = set(session.scalars(recipients_query))
+        seats = load_meeting_mandates(session, meeting)
+        return tuple(seat.person for seat in seats if seat.person_id not in recipient_ids)
+    query = (
+        select(Party.name)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(_is_convened(meeting), Party.id.not_in(recipients_query))
+        .order_by(Party.sort_key, Party.id)
+    )
+    return tuple(
+        session.scalars(query if has_sent_messages else query.where(Membership.joined_on > meeting.convened_on))
+    )
+
+
+def _is_convened(meeting: Meeting) -> ColumnElement[bool]:
+    """Build the SQL condition that a membership is convened, limited to the roll once it is frozen."""
+    lines = select(RollLine.party_id).join(Roll, Roll.id == RollLine.roll_id).where(Roll.meeting_id == meeting.id)
+    is_frozen = select(Roll.id).where(Roll.meeting_id == meeting.id).exists()
+    return and_(
+        Membership.state.in_(CONVENED_STATES),
+        is_member_after(meeting.held_on),
+        or_(~is_frozen, Membership.party_id.in_(lines)),
+    )
+
+
+def load_convened_ids(session: Session, meeting: Meeting) -> frozenset[int]:
+    """Return the ids of the parties to convene, with the organisations that committee members represent."""
+    if meeting.kind in ASSEMBLIES:
+        return frozenset(session.scalars(select(Membership.party_id).where(_is_convened(meeting))))
+    seats = load_meeting_mandates(session, meeting)
+    return frozenset(party_id for seat in seats for party_id in (seat.person_id, seat.organisation_id) if party_id)

@@ -1,0 +1,146 @@
+"""Derive unrecorded volunteer hours from attendance at meetings and events (NET-53)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.models import Committee, Mandate, VolunteerHours
+from secretariat.features.committees.rows import VolunteerOccasion
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
+from secretariat.features.committees.rules.volunteer_valuation import round_to_quarter_hour
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.members.models import PartyMerge
+
+_MAX_DURATION = timedelta(hours=12)
+
+
+def load_unrecorded_occasions(
+    session: Session, year: int, now: datetime, durations: Mapping[int, timedelta]
+) -> tuple[VolunteerOccasion, ...]:
+    """Load a year's meetings and events whose volunteer hours are not recorded yet, earliest first.
+
+    Hours count for attendees of committee meetings and committee events, and for leaders at club events; not for
+    assemblies or guests. People who already have an entry are skipped, and so is an occasion already recorded from its
+    attendance. ``durations`` gives the actual length by meeting id; the default is the planned length.
+    """
+    query = select(VolunteerHours).where(VolunteerHours.given_on.between(date(year, 1, 1), date(year, 12, 31)))
+    lines = defaultdict(list)
+    for line in session.scalars(query):
+        lines[line.event_id or (line.body_id, line.given_on)].append(line)
+    mandates = defaultdict(list)
+    for mandate in session.scalars(select(Mandate)):
+        mandates[mandate.body_id, mandate.person_id].append(mandate)
+    unrecorded = []
+    for occasion in (
+        *_iter_meeting_occasions(session, year, mandates, durations),
+        *_iter_event_occasions(session, year, now, mandates),
+    ):
+        noted = lines[occasion.event_id or (occasion.body_id, occasion.on)]
+        people = tuple(person for person in occasion.people if all(line.person_id != person[0] for line in noted))
+        if people and not any(line.is_from_presence for line in noted):
+            unrecorded.append(replace(occasion, people=people))
+    return tuple(sorted(unrecorded, key=lambda occasion: (occasion.on, occasion.key)))
+
+
+def _filter_in_office(mandates: list[Mandate], on: date) -> list[Mandate]:
+    return [
+        mandate
+        for mandate in mandates
+        if is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on)
+    ]
+
+
+def _to_rounded_minutes(length: timedelta) -> int:
+    """Round a duration to minutes; return 0 beyond 12 hours, since nights are not volunteer time."""
+    return round_to_quarter_hour(length // timedelta(minutes=1)) if timedelta() < length <= _MAX_DURATION else 0
+
+
+def _iter_meeting_occasions(
+    session: Session, year: int, mandates: dict[tuple[int, int], list[Mandate]], durations: Mapping[int, timedelta]
+) -> Iterator[VolunteerOccasion]:
+    merged_into = {merge.absorbed_id: merge.kept_id for merge in session.scalars(select(PartyMerge))}
+    attendees: dict[Meeting, list[int]] = defaultdict(list)
+    for meeting, person_id in session.execute(
+        select(Meeting, Attendance.party_id)
+        .join(Attendance, Attendance.meeting_id == Meeting.id)
+        .where(
+            Meeting.held_on.between(date(year, 1, 1), date(year, 12, 31)),
+            Meeting.kind.not_in(ASSEMBLIES),
+            Meeting.state == MeetingState.CLOSED,
+            Attendance.party_id.is_not(None),
+            Attendance.presence.in_((AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)),
+        )
+        .order_by(Attendance.id)
+    ):
+        assert person_id is not None
+        while person_id in merged_into:
+            person_id = merged_into[person_id]
+        attendees[meeting].append(person_id)
+    for meeting, people in attendees.items():
+        on, starts = meeting.held_on, datetime.combine(meeting.held_on, meeting.starts)
+        planned = compute_end_datetime(on, meeting.starts, meeting.ends) - starts if meeting.ends else timedelta()
+        mandates_by_person = {
+            attendee_id: _filter_in_office(mandates[meeting.body_id, attendee_id], on) for attendee_id in people
+        }
+        yield VolunteerOccasion(
+            key=f"meeting:{meeting.id}",
+            title=meeting.title,
+            on=on,
+            body_id=meeting.body_id,
+            event_id=None,
+            minutes=_to_rounded_minutes(durations.get(meeting.id, planned)),
+            people=tuple(
+                (attendee_id, held[0].organisation_id if held else None)
+                for attendee_id, held in mandates_by_person.items()
+            ),
+        )
+
+
+def _iter_event_occasions(
+    session: Session, year: int, now: datetime, mandates: dict[tuple[int, int], list[Mandate]]
+) -> Iterator[VolunteerOccasion]:
+    zone = ZoneInfo(load_time_zone(session))
+    first, after = (datetime.combine(date(bound_year, 1, 1), time(), zone) for bound_year in (year, year + 1))
+    attendees: dict[Event, dict[int, int | None]] = defaultdict(dict)
+    for event, kind, person_id, organisation_id in session.execute(
+        select(Event, Committee.kind, Registration.person_id, Registration.organisation_id)
+        .join(Committee, Committee.id == Event.body_id)
+        .join(Registration, Registration.event_id == Event.id)
+        .where(
+            Event.starts_at >= first,
+            Event.starts_at < after,
+            Event.ends_at <= now,
+            Event.state.not_in(NOT_COUNTED),
+            Registration.state == RegistrationState.PRESENT,
+            Registration.person_id.is_not(None),
+        )
+        .order_by(Registration.id)
+    ):
+        assert event.body_id is not None
+        assert person_id is not None
+        held = _filter_in_office(mandates[event.body_id, person_id], event.starts_at.astimezone(zone).date())
+        if kind is not CommitteeKind.CLUB or any(mandate.function is MandateFunction.LEADER for mandate in held):
+            attendees[event][person_id] = organisation_id
+    for event, people in attendees.items():
+        yield VolunteerOccasion(
+            key=f"event:{event.id}",
+            title=event.title,
+            on=event.starts_at.astimezone(zone).date(),
+            body_id=event.body_id,
+            event_id=event.id,
+            minutes=_to_rounded_minutes(event.ends_at - event.starts_at),
+            people=tuple(people.items()),
+        )

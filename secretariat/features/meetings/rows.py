@@ -1,0 +1,370 @@
+"""Define the read-only meeting data used by screens and documents."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, time
+from typing import Any
+
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.features.association.rows import AssociationDetail, SignatoryRow
+from secretariat.features.association.rules import MeetingKind, Statutes
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
+from secretariat.features.meetings.rules import (
+    AssemblyPart,
+    AttendanceStatus,
+    Ballot,
+    ConvocationDeadline,
+    DocumentState,
+    MeetingState,
+    MinutesState,
+    QuorumFigures,
+    Reason,
+    RollEntry,
+)
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.members.rules import Channel
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingRow:
+    """Describe a meeting in the list; ``last_sending_on`` is set for upcoming drafts.
+
+    ``unconvened_count`` counts the members left out of the convocation of an upcoming meeting.
+    """
+
+    id: int
+    version: int
+    reference: str
+    kind: MeetingKind
+    title: str
+    held_on: date
+    starts: time
+    ends: time | None
+    place: str
+    has_video: bool
+    body_id: int
+    body: str
+    state: MeetingState
+    minutes_state: MinutesState
+    agenda_count: int
+    last_sending_on: date | None
+    is_past: bool
+    search_key: str
+    to_send_count: int = 0
+    is_sending: bool = False
+    unconvened_count: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AbsenceRow:
+    """Describe a committee member who missed at least ``limit`` meetings without excuse."""
+
+    body_id: int
+    mandate_id: int
+    person: str
+    missed_on: tuple[date, ...]
+    held_count: int
+    limit: int
+    article: str
+
+    @property
+    def reason(self) -> Reason:
+        """Return the warning with the number and dates of the absences and the statutory limit (CA-6)."""
+        return (
+            N_(
+                "Absences of {name} without excuse: {count} of {held} ({days});"
+                " the statutes take the seat from {limit} on{article}."
+            ),
+            {
+                "name": self.person,
+                "count": len(self.missed_on),
+                "held": self.held_count,
+                "days": format_list([format_short_date(day) for day in self.missed_on]),
+                "limit": self.limit,
+                "article": f" ({self.article})" if self.article else "",
+            },
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaRow:
+    """Describe an agenda item; ``is_late`` if added after convening and not announced in time.
+
+    ``announced_on`` is the date by which corrected convocations had announced it to everyone (AG-10).
+    """
+
+    id: int
+    version: int
+    position: int
+    title: str
+    details: str
+    presenter: str
+    ballot: Ballot
+    majority: str
+    is_late: bool
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    subject: AgendaSubject = AgendaSubject.OTHER
+    carried_from_id: int | None = None
+    announced_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DocumentRow:
+    id: int
+    version: int
+    position: int
+    title: str
+    state: DocumentState
+    file_name: str
+    digest: str | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RollDetail:
+    """Hold the electoral roll: frozen if ``frozen_at`` is set, else a forecast.
+
+    ``quorum`` is that of the opening. ``non_voter_ids`` have no vote but count in at least one quorum of the meeting;
+    ``non_voting_giver_ids`` are those of them who also count when represented.
+    """
+
+    meeting_id: int
+    reference_on: date
+    frozen_at: datetime | None
+    entries: tuple[RollEntry, ...]
+    quorum: QuorumFigures
+    non_voter_ids: frozenset[int] = frozenset()
+    non_voting_giver_ids: frozenset[int] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesRow:
+    """Hold the text of the minutes; ``version`` is None until the first save."""
+
+    version: int | None
+    body: str
+    chaired_by: str
+    secretary: str
+    saved_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConvocationProgress:
+    """Count the sent and unsent convocations of the mailings in progress.
+
+    ``to_note`` counts those that a user must mark as sent. ``sending_id`` is the mailing whose e-mails are being sent
+    automatically.
+    """
+
+    emails: int
+    emails_sent: int
+    letters_unsent: int
+    to_note: int
+    sending_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingDetail:
+    """Hold the full detail of a meeting; ``statutes`` is its own snapshot once convened.
+
+    ``presences`` gives the quorum weight of each attendance status. ``issued_count`` members have a convocation, still
+    unsent for ``to_send_count`` of them. ``last_sent_on`` ignores corrections and members who joined after the
+    deadline. ``unconvened`` names the members left out of the convocation.
+    """
+
+    id: int
+    version: int
+    reference: str
+    kind: MeetingKind
+    title: str
+    held_on: date
+    starts: time
+    ends: time | None
+    time_zone: str
+    today: date
+    body_id: int
+    body: str
+    room: str
+    street: str
+    postcode: str
+    city: str
+    video_link: str
+    video_opens: time | None
+    rank: int
+    convened_by: str
+    candidacy_text: str
+    proxies_due_on: date | None
+    proxies_due_at: time | None
+    roll_on: date | None
+    state: MeetingState
+    minutes_state: MinutesState
+    convened_on: date | None
+    statutes: Statutes
+    agenda: tuple[AgendaRow, ...]
+    documents: tuple[DocumentRow, ...]
+    minutes: MinutesRow
+    issued_count: int
+    sending: ConvocationDeadline
+    roll_frozen_at: datetime | None
+    presences: Mapping[AttendanceStatus, int]
+    gaps: tuple[Reason, ...]
+    latest_on: date | None = None  # last meeting date that the statutes allow
+    candidacies_due_on: date | None = None
+    first_meeting_id: int | None = None
+    to_send_count: int = 0
+    sending_progress: ConvocationProgress | None = None
+    last_sent_on: date | None = None
+    unconvened: tuple[str, ...] = ()
+
+    @property
+    def sending_id(self) -> int | None:
+        """Return the id of the mailing whose convocations are being sent automatically, or None."""
+        return self.sending_progress.sending_id if self.sending_progress is not None else None
+
+    @property
+    def attached_titles(self) -> tuple[str, ...]:
+        """Return the titles of the meeting documents whose file is attached."""
+        return tuple(document.title for document in self.documents if document.state is DocumentState.ATTACHED)
+
+    @property
+    def place(self) -> str:
+        """Return the venue on one line: room, street and city."""
+        return ", ".join(part for part in (self.room, self.street, self.city) if part)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecipientRow:
+    """Describe the recipient of a convocation, with channel, address and votes.
+
+    ``address_problem`` explains why the channel cannot reach the member. ``issued_on`` and ``sent_on`` are the dates on
+    which the last convocation was created and sent.
+    """
+
+    id: int  # of the party
+    number: str
+    name: str
+    sort_key: str
+    civility: str
+    first_name: str
+    last_name: str
+    is_organisation: bool
+    function: str
+    representative: str
+    channel: Channel
+    email: str
+    address: PostalAddress
+    address_lines: tuple[str, ...]
+    address_problem: Reason | None
+    votes: int
+    may_vote: bool
+    reasons: tuple[Reason, ...]
+    is_candidate: bool
+    issued_on: date | None
+    sent_on: date | None
+    organisation_id: int | None = None
+    organisation: str = ""
+    counts_without_vote: bool = False
+    facts: tuple[Any, ...] = ()  # values of the optional member merge fields
+
+
+def group_by_envelope(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...], ...]:
+    """Group recipients into one envelope per organisation, in order of first appearance."""
+    envelopes: dict[tuple[str, int], list[RecipientRow]] = {}
+    for row in rows:
+        key = ("organisation", row.organisation_id) if row.organisation_id is not None else ("party", row.id)
+        envelopes.setdefault(key, []).append(row)
+    return tuple(tuple(envelope) for envelope in envelopes.values())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnnouncedElection:
+    """Describe an election in a convocation: seats to fill and candidates so far."""
+
+    title: str
+    seats: int
+    candidates: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConvocationDraft:
+    """Hold the data for building convocations; ``stamp`` changes with the meeting or its agenda.
+
+    ``extraordinary`` holds the rules of the second part of a mixed assembly. ``departing`` lists the members not
+    convened because they will have left by then.
+    """
+
+    meeting: MeetingDetail
+    association: AssociationDetail
+    logo: bytes | None
+    signatories: tuple[SignatoryRow, ...]
+    quorum: QuorumFigures
+    reference_on: date
+    recipients: tuple[RecipientRow, ...]
+    templates: Mapping[str, str]
+    issued_on: date
+    actor: str
+    stamp: str
+    extraordinary: Statutes | None = None
+    failed_on: date | None = None  # for a second meeting, the date of the first
+    departing: tuple[Addressee, ...] = ()
+    mark: str = ""  # citation of the latest minute book fingerprint
+    elections: tuple[AnnouncedElection, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConvocationLogRow:
+    """Describe an issued convocation. It is the proof of sending once ``sent_on`` is set (AG-9)."""
+
+    id: int
+    mailing_id: int
+    party_id: int
+    number: str
+    name: str
+    channel: Channel
+    address: str
+    issued_at: datetime
+    digest: str
+    state: MessageState
+    returned_on: date | None
+    return_reason: str
+    is_erratum: bool = False
+    sent_on: date | None = None
+
+    @property
+    def awaits_manual_sending(self) -> bool:
+        """Return whether the convocation must be sent by hand and is not marked as sent."""
+        return self.state in MANUAL_SEND_STATES
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingAttendanceRow:
+    """Describe a line of the attendance list; ``presence`` is None until recorded."""
+
+    key: str
+    attendance_id: int | None
+    party_id: int | None
+    number: str
+    name: str
+    organisation: str
+    title: str
+    sort_key: str
+    presence: AttendanceStatus | None
+    represented_by: str
+    votes: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesDraft:
+    """Hold the data for building the PDF of the minutes."""
+
+    meeting: MeetingDetail
+    association: AssociationDetail
+    logo: bytes | None
+    signatories: tuple[SignatoryRow, ...]
+    attendance: tuple[MeetingAttendanceRow, ...]
+    quorum: QuorumFigures | None
+    is_by_email: bool

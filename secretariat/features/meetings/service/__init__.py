@@ -1,0 +1,216 @@
+"""Create, convene, end and document meetings."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.rules import QUEUED_STATES, UNSENT_STATES
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.convening_authority import load_convener_label
+from secretariat.features.meetings.queries.electoral_roll import load_join_dates
+from secretariat.features.meetings.queries.unexcused_absence_limit import load_absence_rows, load_absence_warnings
+from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.rules import (
+    ENDED_MEETING_STATES,
+    SERIES,
+    MeetingState,
+    Reason,
+    awaits_closing,
+    format_meeting_reference,
+)
+from secretariat.features.meetings.rules.hostile_takeover_warnings import find_takeover_warnings
+from secretariat.features.meetings.service.agenda_and_documents import AgendaActions
+from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable, check_meeting_not_ended
+from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
+from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.service.roll_and_attendance import RollActions
+from secretariat.features.meetings.service.save_draft_minutes import DraftMinutesActions
+
+_COMMITTEE_KINDS = {
+    MeetingKind.BOARD: CommitteeKind.BOARD,
+    MeetingKind.BUREAU: CommitteeKind.BUREAU,
+    MeetingKind.COMMISSION: CommitteeKind.COMMISSION,
+}
+
+
+class MeetingInUseError(UserError):
+    """The meeting has dependent records, so it can be cancelled but not deleted."""
+
+
+class MeetingStateError(UserError):
+    """The meeting cannot move from its current state to the requested one."""
+
+
+class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinutesActions):
+    """Manage meetings, with the agenda, convocation, roll and minutes actions of the base classes."""
+
+    def meetings(self) -> tuple[MeetingRow, ...]:
+        """Return all meetings: upcoming ones first, then past ones from the latest."""
+        with self._store.read() as unit:
+            return queries.load_meeting_rows(unit.session, self._today(unit))
+
+    def detail(self, meeting_id: int) -> MeetingDetail:
+        """Return the full detail of a meeting, except its electoral roll."""
+        with self._store.read() as unit:
+            return self._load_detail(unit, meeting_id)
+
+    def detail_and_roll(self, meeting_id: int) -> tuple[MeetingDetail, RollDetail]:
+        """Return the detail and the electoral roll of a meeting from one consistent read."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            roll = self._load_roll(unit, meeting)
+            return queries.load_meeting_detail(unit.session, meeting, self._today(unit), roll.quorum), roll
+
+    def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
+        """Return takeover warnings for an assembly, or absence warnings for a committee meeting."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            if meeting.kind not in ASSEMBLIES:
+                return load_absence_warnings(unit.session, meeting)
+            return find_takeover_warnings(
+                self._load_roll(unit, meeting).entries,
+                queries.load_meeting_statutes(unit.session, meeting),
+                held_on=meeting.held_on,
+                joined=load_join_dates(unit.session),
+                proxies=self._proxies(unit.session, meeting_id),
+            )
+
+    def absences(self, on: date | None = None) -> tuple[AbsenceRow, ...]:
+        """Return the committee members at the limit of unexcused absences on a date, default today (CA-6)."""
+        with self._store.read() as unit:
+            return load_absence_rows(unit.session, on or self._today(unit))
+
+    def find(self, reference: str) -> int:
+        """Return the id of the meeting with a reference. Raises a not-found error if there is none."""
+        with self._store.read() as unit:
+            meeting = queries.find_meeting_by_reference(unit.session, reference.strip().upper())
+            if meeting is None:
+                raise NotFoundError(
+                    N_("No meeting has the reference “{reference}”: look at the list of meetings."), reference=reference
+                )
+            return meeting.id
+
+    def save_meeting(self, command: SaveMeeting) -> int:
+        """Add or change a meeting and return its id.
+
+        A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
+        statutes.
+        """
+        assert command.held_on is not None
+        title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)
+        message = N_("{title} changed") if command.meeting_id else N_("{title} added")
+        with self._store.write(message, title=title) as unit:
+            body_id = command.body_id or self._ensure_committee_id(unit, command.kind)
+            if command.meeting_id is not None:
+                check_meeting_editable(unit.get(Meeting, command.meeting_id))
+                meeting = unit.save(Meeting, command.meeting_id, command, title=title, body_id=body_id)
+                if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
+                    withdraw_convocations(unit, meeting, QUEUED_STATES)
+                return meeting.id
+            meeting = add_meeting(unit, command, title=title, body_id=body_id)
+            if command.with_typical_agenda:
+                self._begin_agenda(unit, meeting)
+            return meeting.id
+
+    def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
+        """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(N_("{title} removed"), title=meeting.title)
+            if meeting.state is not MeetingState.DRAFT or queries.has_dependent_records(unit.session, meeting_id):
+                raise MeetingInUseError(
+                    N_("“{title}” has convocations, a roll or minutes: they are kept. Cancel the meeting instead."),
+                    title=meeting.title,
+                )
+            self._drop_votes(unit, meeting_id, None)
+            for row in (
+                *queries.load_agenda_records(unit.session, meeting_id),
+                *queries.load_document_records(unit.session, meeting_id),
+            ):
+                unit.delete(row)
+            used = N_("“{title}” has proxies or decisions: remove them first, or cancel the meeting.")
+            unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
+
+    def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
+        """Mark a meeting as convened outside the program (default today) and freeze its statutes."""
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(N_("{title} convened"), title=meeting.title)
+            if meeting.state is not MeetingState.DRAFT:
+                raise MeetingStateError(N_("“{title}” is convened already."), title=meeting.title)
+            check_minutes_not_signed(meeting)
+            mark_convened(unit, meeting, on or self._today(unit), issued_at=unit.now)
+
+    def end_meeting(self, meeting_id: int, state: MeetingState, version: int | None = None) -> None:
+        """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled."""
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
+            if awaits_closing(meeting.state, meeting.minutes_state):
+                raise MeetingStateError(
+                    N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title
+                )
+            mark_meeting_ended(unit, meeting, state, self._today(unit))
+
+    def _ensure_committee_id(self, unit: WriteUnit, kind: MeetingKind) -> int:
+        body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
+        body = queries.find_committee_by_kind(unit.session, body_kind)
+        return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
+
+
+def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
+    """Create a meeting without an agenda, under the next reference of its kind and year."""
+    assert command.held_on is not None
+    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
+    year = command.held_on.year
+    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
+    return unit.save(
+        Meeting,
+        None,
+        command,
+        title=title,
+        body_id=body_id,
+        reference=format_meeting_reference(command.kind, year, number),
+        time_zone=association_queries.load_time_zone(unit.session),
+        convened_by=collapse_spaces(command.convened_by) or load_convener_label(unit.session, rules, command.held_on),
+    )
+
+
+def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
+    """Mark a meeting as held, without a quorum, or cancelled.
+
+    Raises ``MeetingStateError`` or ``MeetingEndedError``.
+    """
+    if state not in ENDED_MEETING_STATES:
+        raise MeetingStateError(N_("A meeting ends as held, without a quorum, or cancelled."))
+    check_meeting_not_ended(meeting)
+    if state is not MeetingState.CANCELLED and meeting.held_on > today:
+        raise MeetingStateError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+    if meeting.statutes is None and state is not MeetingState.CANCELLED:
+        meeting.statutes = queries.load_meeting_statutes(unit.session, meeting).to_json()
+    meeting.state = state
+    if state is MeetingState.CANCELLED:
+        withdraw_convocations(unit, meeting, UNSENT_STATES)
+
+
+_ENDING_LABELS = {
+    MeetingState.CLOSED: N_("{title} held"),
+    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
+    MeetingState.CANCELLED: N_("{title} cancelled"),
+}
+
+
+def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
+    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
+    label = _(kind.label)
+    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

@@ -1,0 +1,176 @@
+"""Edit the agenda and the documents of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.rules import AssemblyPart, Ballot, DocumentState, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
+from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+
+_CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
+
+
+class AgendaFixedError(UserError):
+    """A second meeting must keep the first one's agenda in order to decide without a quorum (AG-11)."""
+
+
+class ReservedSubjectError(UserError):
+    """The statutes reserve the subject for an extraordinary assembly."""
+
+
+class AgendaActions(MeetingsServiceBase):
+    """Edit the agenda items and documents of a meeting."""
+
+    document_content = query_method(load_attachment_content)
+
+    def save_agenda_item(self, command: SaveAgendaItem) -> int:
+        """Add or change an agenda item and return its id. An item added after convening is late (AG-10)."""
+        title = collapse_spaces(command.title)
+        message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
+        with self._store.write(message, title=title) as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_meeting_editable(meeting)
+            if command.item_id is not None:
+                item = unit.get(MeetingAgendaItem, command.item_id)
+                if title != item.title:
+                    check_agenda_not_fixed(meeting)
+                subject = command.subject or item.subject
+                overrides = {"part": command.part or item.part, "about": item.about if subject is item.subject else ""}
+                unit.save(MeetingAgendaItem, item.id, command, subject=subject, position=item.position, **overrides)
+                renumber_agenda_items(queries.load_agenda_records(unit.session, meeting.id))
+                _check_subject_allowed(unit.session, meeting, item)
+                return item.id
+            check_agenda_not_fixed(meeting)
+            items = queries.load_agenda_records(unit.session, meeting.id)
+            item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
+            item.part, item.is_late = command.part or AssemblyPart.ORDINARY, meeting.state is not MeetingState.DRAFT
+            item.subject = command.subject or guess_subject(title)
+            index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
+            renumber_agenda_items([*items[:index], item, *items[index:]])
+            _check_subject_allowed(unit.session, meeting, unit.add(item))
+            return item.id
+
+    def move_agenda_item(self, item_id: int, position: int, version: int | None = None) -> None:
+        """Move an agenda item to another position, counted from 1."""
+        with self._store.write("") as unit:
+            item = unit.load(MeetingAgendaItem, item_id, version)
+            unit.label(N_("Agenda item “{title}” moved"), title=item.title)
+            check_meeting_editable(unit.get(Meeting, item.meeting_id))
+            others = [
+                other for other in queries.load_agenda_records(unit.session, item.meeting_id) if other.id != item_id
+            ]
+            index = max(0, min(position - 1, len(others)))
+            renumber_agenda_items([*others[:index], item, *others[index:]])
+
+    def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
+        """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
+        with self._store.write("") as unit:
+            item = unit.load(MeetingAgendaItem, item_id, version)
+            unit.label(N_("Agenda item “{title}” removed"), title=item.title)
+            meeting = unit.get(Meeting, item.meeting_id)
+            check_meeting_editable(meeting)
+            check_agenda_not_fixed(meeting)
+            others = [
+                other for other in queries.load_agenda_records(unit.session, item.meeting_id) if other.id != item_id
+            ]
+            self._drop_votes(unit, item.meeting_id, item_id)
+            unit.delete(item)
+            renumber_agenda_items(others)
+
+    def save_document(self, command: SaveDocument) -> int:
+        """Add or change a meeting document, with its file if given (25 MB at most); return its id."""
+        title = collapse_spaces(command.title)
+        message = N_("Document “{title}” expected") if command.content is None else N_("Document “{title}” attached")
+        with self._store.write(message, title=title) as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
+            if command.document_id is None:
+                rank = len(queries.load_document_records(unit.session, meeting.id)) + 1
+                document = MeetingDocument(meeting_id=meeting.id, position=rank, title=title)
+            else:
+                document = unit.edit(MeetingDocument, command.document_id, command.version)
+                document.title = title
+            if command.content is not None:
+                document.digest = store_attachment(
+                    unit.session, command.content, file_name=command.file_name, media_type=command.media_type
+                )
+                document.file_name, document.state = command.file_name, DocumentState.ATTACHED
+            return unit.add(document).id
+
+    def remove_document(self, document_id: int, version: int | None = None) -> None:
+        """Remove a document from a meeting. Its attached file stays in the database."""
+        with self._store.write("") as unit:
+            document = unit.load(MeetingDocument, document_id, version)
+            unit.label(N_("Document “{title}” removed"), title=document.title)
+            check_minutes_not_signed(unit.get(Meeting, document.meeting_id))
+            unit.delete(document)
+
+
+def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:
+    """Insert an item created by another feature at its default position on an upcoming agenda."""
+    items = queries.load_agenda_records(unit.session, meeting.id)
+    item.meeting_id, item.part, item.subject = meeting.id, AssemblyPart.ORDINARY, AgendaSubject.OTHER
+    item.is_late, index = meeting.state is not MeetingState.DRAFT, _find_default_index(items, item)
+    renumber_agenda_items([*items[:index], item, *items[index:]])
+    unit.add(item)
+
+
+def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaItem) -> int:
+    """Return the index at the end of the item's part, before formalities and other business."""
+    closing = (
+        _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
+        if new.subject in _CLOSING_SUBJECTS
+        else _CLOSING_SUBJECTS
+    )
+    index = len(items)
+    while index and (items[index - 1].subject in closing or _comes_later(items[index - 1], new)):
+        index -= 1
+    return index
+
+
+def _comes_later(item: MeetingAgendaItem, new: MeetingAgendaItem) -> bool:
+    return item.part is AssemblyPart.EXTRAORDINARY and new.part is AssemblyPart.ORDINARY
+
+
+def renumber_agenda_items(items: Sequence[MeetingAgendaItem]) -> list[MeetingAgendaItem]:
+    """Renumber the items from 1, ordinary part first, and return them in that order (AG-33)."""
+    ordered = sorted(items, key=lambda item: item.part is AssemblyPart.EXTRAORDINARY)
+    for position, item in enumerate(ordered, start=1):
+        if item.position != position:
+            item.position = position
+    return ordered
+
+
+def check_agenda_not_fixed(meeting: Meeting) -> None:
+    """Raise ``AgendaFixedError`` for a second meeting, which must keep the agenda of the first."""
+    if meeting.first_meeting_id is not None:
+        raise AgendaFixedError(
+            N_("“{title}” is held on the agenda of the first meeting, which does not change."), title=meeting.title
+        )
+
+
+def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgendaItem) -> None:
+    if meeting.kind is not MeetingKind.ORDINARY or item.ballot is Ballot.NONE:
+        return
+    rules = load_statutes_for_part(session, meeting, item.part, item.id)
+    if {AgendaSubject.STATUTES: rules.statutes_reserved, AgendaSubject.DISSOLUTION: rules.dissolution_reserved}.get(
+        item.subject
+    ):
+        raise ReservedSubjectError(
+            N_("Your statutes keep this vote for an extraordinary assembly: call one, or choose another subject.")
+        )

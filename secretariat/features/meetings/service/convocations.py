@@ -1,0 +1,262 @@
+"""Prepare convocations, log their sending (AG-9) and mark meetings as convened."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date, datetime
+from mimetypes import guess_type
+from typing import TYPE_CHECKING
+
+from sqlalchemy import bindparam, select
+
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.change_journal import load_insertion_times
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage, load_previous_messages
+from secretariat.features.mail.rows import MailAttachment, build_addressee, find_already_sent_reason
+from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.service.optional_attachment_builders import build_card_enclosure
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
+from secretariat.features.meetings.queries.convocation_recipients import (
+    load_convocation_recipients,
+    load_departing_members,
+)
+from secretariat.features.meetings.queries.convocation_send_log import (
+    CONVOCATION,
+    load_convocation_log,
+    load_unsent_convocations,
+    select_current_convocations,
+)
+from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
+from secretariat.features.meetings.rows import ConvocationDraft
+from secretariat.features.meetings.rules import (
+    ENDED_MEETING_STATES,
+    LOCKED_MINUTES,
+    MeetingState,
+    Reason,
+    compute_convocation_deadline,
+)
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
+from secretariat.features.meetings.text import format_convocation_gaps
+from secretariat.features.meetings.text.letter_templates import CANCELLATION
+from secretariat.features.members.rows import MemberAddressee
+
+if TYPE_CHECKING:
+    from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
+    from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters
+
+_TEMPLATE_NAMES = (CONVOCATION, "proxy")
+
+
+class ConvocationIncompleteError(UserError):
+    """The convocation lacks mandatory information (AG-6)."""
+
+
+class ConvocationChangedError(StaleRecordError):
+    """The meeting or its agenda changed after the convocations were prepared."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            N_(
+                "The meeting or its agenda changed while the convocations were being made:"
+                " nothing was recorded. Make them again."
+            )
+        )
+
+
+class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
+    """Prepare and list the convocations of a meeting."""
+
+    convocation_log = query_method(load_convocation_log)
+
+    def recipient_count(self, meeting_id: int) -> int:
+        """Return the number of members who have not yet been sent a convocation for a meeting."""
+        with self._store.read() as unit:
+            return count_remaining_recipients(unit.session, unit.get(Meeting, meeting_id))
+
+    def convocation_draft(self, meeting_id: int, *, with_candidates: bool = False) -> ConvocationDraft:
+        """Load the data for a meeting's convocations: recipients, voting rights, addresses and templates."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            detail = self._load_detail(unit, meeting_id)
+            roll = self._load_roll(unit, meeting)
+            association = association_queries.load_association_detail(unit.session)
+            # These letters are sent today at the earliest, even if others were sent before.
+            sending = compute_convocation_deadline(detail.held_on, detail.statutes, association.territory, detail.today)
+            return ConvocationDraft(
+                meeting=replace(detail, sending=sending),
+                association=association,
+                logo=association_queries.load_logo(unit.session),
+                signatories=association_queries.load_signatories(unit.session),
+                quorum=roll.quorum,
+                reference_on=roll.reference_on,
+                recipients=load_convocation_recipients(
+                    unit.session, meeting, roll, today=detail.today, with_candidates=with_candidates
+                ),
+                failed_on=queries.find_failed_quorum_date(unit.session, meeting),
+                departing=load_departing_members(unit.session, meeting),
+                extraordinary=(
+                    association_queries.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
+                    if meeting.kind is MeetingKind.MIXED
+                    else None
+                ),
+                templates={
+                    name: association_queries.load_template_body(unit.session, name) for name in _TEMPLATE_NAMES
+                },
+                issued_on=detail.today,
+                actor=self._store.person,
+                stamp=queries.compute_convocation_digest(detail),
+                mark=self._mark(unit.session),
+                elections=self._elections(unit.session, meeting_id),
+            )
+
+    def convocation_letters(
+        self, meeting_id: int, *, is_erratum: bool = False, with_candidates: bool = True
+    ) -> ConvocationLetters | CancellationLetters:
+        """Build the convocation mailing of a meeting, or a corrected one, with its enclosures.
+
+        For a cancelled meeting, returns the cancellation letters instead.
+        """
+        from secretariat.features.meetings.documents.convocation_letters import build_convocation_letters
+
+        with self._store.read() as unit:
+            if (meeting := unit.get(Meeting, meeting_id)).state is MeetingState.CANCELLED:
+                return self._build_cancellation_letters(unit, meeting)
+        draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
+        with self._store.read() as unit:
+            subject = association_queries.load_template_subject(unit.session, CONVOCATION)
+            documents = {
+                document.id: MailAttachment(
+                    name=safe_file_name(document.file_name or document.title),
+                    content=load_attachment_content(unit.session, document.digest),
+                    media_type=guess_type(document.file_name)[0] or "application/octet-stream",
+                )
+                for document in draft.meeting.documents
+                if document.digest
+            }
+        letters = build_convocation_letters(
+            draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now()
+        )
+        if draft.meeting.kind not in ASSEMBLIES:
+            return letters
+        card = build_card_enclosure(self._store, draft.association, draft.meeting.held_on)
+        return replace(letters, enclosures=(*letters.enclosures, card))
+
+    def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
+        from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
+
+        session, detail = unit.session, self._load_detail(unit, meeting.id)
+        rows = load_convocation_recipients(
+            session, meeting, self._load_roll(unit, meeting), today=detail.today, with_candidates=True
+        )
+        convened = [row for row in rows if row.sent_on is not None] or [row for row in rows if not row.is_candidate]
+        readers = [copy_fields(MemberAddressee, row, party_id=row.id) for row in convened]
+        about = (Meeting.__tablename__, meeting.id)
+        sent_messages = load_previous_messages(session, CANCELLATION.name, *about, detail.today)
+        return CancellationLetters(
+            **self._load_letter_fields(unit, CANCELLATION, readers, attach_letter=False),
+            title=_(CANCELLATION.label),
+            subtitle=detail.title,
+            about_table=about[0],
+            about_id=about[1],
+            detail=detail,
+            addressees=tuple(
+                build_addressee(reader, exclusion_reason=find_already_sent_reason(sent_messages, reader))
+                for reader in readers
+            ),
+        )
+
+
+def check_convocation_mailing(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Validate a convocation mailing as it enters the outbox; ``stamp`` is the digest of its draft.
+
+    Raises ``MeetingEndedError``, ``ConvocationIncompleteError`` or ``ConvocationChangedError``.
+    """
+    if mailing.kind != CONVOCATION or mailing.about_id is None:
+        return
+    meeting = unit.get(Meeting, mailing.about_id)
+    check_meeting_editable(meeting)
+    detail = queries.load_meeting_detail(unit.session, meeting, mailing.created_at.date())
+    if detail.gaps:
+        raise ConvocationIncompleteError(
+            N_("The convocation lacks {what}. Complete it, then try again."), what=LazyGapsText(detail.gaps)
+        )
+    if queries.compute_convocation_digest(detail) != stamp:
+        raise ConvocationChangedError
+
+
+_MEETING = Meeting.__table__.c
+_STATE_QUERY = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bindparam("id"))
+
+
+def is_convocation_stale(outgoing: PendingMessage) -> bool:
+    """Return whether a message convenes to a meeting that is over, or cancels one that is maintained."""
+    if (
+        meeting := outgoing.session.connection().execute(_STATE_QUERY, {"id": outgoing.mailing.about_id}).first()
+    ) is None:
+        return False
+    if outgoing.mailing.kind == CANCELLATION.name:
+        return meeting.state is not MeetingState.CANCELLED
+    return meeting.state in ENDED_MEETING_STATES or meeting.held_on < outgoing.at.date()
+
+
+def withdraw_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[MessageState]) -> None:
+    """Withdraw the convocations in the given states after a meeting was changed or cancelled."""
+    query = (
+        select_current_convocations(meeting.id, Message).where(Message.state.in_(states)).with_for_update(of=Message)
+    )
+    for message in unit.session.scalars(query).all():
+        message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.MEETING
+
+
+def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
+    """Mark a meeting as convened, at the last sending date, once none of its convocations is unsent.
+
+    Never raises a user error, because a mail server has already accepted the messages.
+    """
+    if mailing.kind != CONVOCATION or (meeting := unit.session.get(Meeting, mailing.about_id)) is None:
+        return
+    unit.session.flush()
+    is_draft = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
+    if is_draft and not load_unsent_convocations(unit.session, meeting.id):
+        sent = unit.session.execute(select_current_convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
+        if sent:  # All of them may have been withdrawn.
+            mark_convened(
+                unit, meeting, max(row.sent_on for row in sent), issued_at=min(row.created_at for row in sent)
+            )
+
+
+def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: datetime) -> None:
+    """Mark a meeting as convened, freeze its statutes and flag items added after ``issued_at`` (AG-10)."""
+    items = queries.load_agenda_records(unit.session, meeting.id)
+    created_at = load_insertion_times(unit.session, MeetingAgendaItem.__tablename__, [item.id for item in items])
+    for item in items:
+        if item.id in created_at and created_at[item.id] > issued_at:
+            item.is_late = True
+    meeting.statutes = build_statutes_snapshot(unit.session, meeting)
+    meeting.state, meeting.convened_on = MeetingState.CONVENED, on
+
+
+class LazyGapsText:
+    """Format the information missing from a convocation only when the message is displayed."""
+
+    def __init__(self, gaps: tuple[Reason, ...]) -> None:
+        self._gaps = gaps
+
+    def __str__(self) -> str:
+        return format_convocation_gaps(self._gaps)
+
+    def __format__(self, spec: str) -> str:
+        return format(str(self), spec)

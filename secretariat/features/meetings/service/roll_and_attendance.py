@@ -1,0 +1,184 @@
+"""Freeze the electoral roll of a meeting and record attendance."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.queries import attendance_list
+from secretariat.features.meetings.queries.electoral_roll import load_college_weights, serialize_reasons
+from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
+from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.members.models import Party
+
+
+class RollFrozenError(UserError):
+    """The roll of the meeting is frozen already."""
+
+
+class NoRollError(UserError):
+    """Only assemblies have an electoral roll."""
+
+
+class AttendanceLockedError(UserError):
+    """The attendance comes from the check-ins of a closed meeting and cannot be edited here."""
+
+
+class RollActions(MeetingsServiceBase):
+    """Manage the electoral roll and the attendance of a meeting."""
+
+    def roll(self, meeting_id: int) -> RollDetail:
+        """Return the frozen electoral roll of a meeting, or else its current forecast."""
+        with self._store.read() as unit:
+            return self._load_roll(unit, unit.get(Meeting, meeting_id))
+
+    def freeze_roll(self, meeting_id: int) -> None:
+        """Store the current electoral roll, so that later payments no longer change it (AG-14)."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            unit.label(N_("Roll of “{title}” frozen"), title=meeting.title)
+            if meeting.kind not in ASSEMBLIES:
+                raise NoRollError(
+                    N_("Only a general meeting has an electoral roll: here those who sit in the body vote.")
+                )
+            check_minutes_not_signed(meeting)
+            detail = self._load_roll(unit, meeting)
+            if detail.frozen_at is not None:
+                raise RollFrozenError(N_("The roll of “{title}” is frozen already."), title=meeting.title)
+            save_frozen_roll(unit, meeting, detail)
+
+    def attendance(self, meeting_id: int) -> tuple[MeetingAttendanceRow, ...]:
+        """Return the attendance of everyone expected at a meeting, followed by the guests."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return attendance_list.load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting))
+
+    def record_presence(self, command: RecordPresence) -> int:
+        """Record or change one person's attendance and return the id of the record."""
+        presence = _(command.presence.label)
+        with self._store.write("") as unit:
+            check_minutes_not_signed(unit.get(Meeting, command.meeting_id))
+            attendance = self._find_or_build_attendance(unit, command)
+            self._check_against_check_ins(unit, command.meeting_id, [attendance.party_id], command.presence)
+            unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
+            attendance.presence = command.presence
+            attendance.represented_by = command.represented_by.strip()
+            attendance.title = command.title.strip() or attendance.title
+            return unit.add(attendance).id
+
+    def record_presences(self, party_ids: Sequence[int], command: RecordPresence) -> None:
+        """Record the same attendance status for several parties in one undoable step."""
+        with self._store.write(N_("Attendance recorded")) as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
+            self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
+            remaining_ids = dict.fromkeys(party_ids)
+            represented_by = command.represented_by.strip()
+            for attendance in queries.load_attendance_records(unit.session, meeting.id):
+                if attendance.party_id in remaining_ids:
+                    del remaining_ids[attendance.party_id]
+                    attendance.presence, attendance.represented_by = command.presence, represented_by
+            expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
+            rows = [
+                {
+                    "meeting_id": meeting.id,
+                    "party_id": party_id,
+                    "name": entry.name if (entry := expected.get(party_id)) else unit.get(Party, party_id).name,
+                    "organisation": entry.representative if entry else "",
+                    "presence": command.presence,
+                    "represented_by": represented_by,
+                    "votes": entry.votes if entry else 0,
+                }
+                for party_id in remaining_ids
+            ]
+            unit.insert_rows(Attendance, rows)
+
+    def remove_presence(self, attendance_id: int) -> None:
+        """Delete an attendance record."""
+        with self._store.write("") as unit:
+            attendance = unit.load(Attendance, attendance_id)
+            unit.label(N_("Attendance of {name} removed"), name=attendance.name)
+            check_minutes_not_signed(unit.get(Meeting, attendance.meeting_id))
+            self._check_against_check_ins(unit, attendance.meeting_id, [attendance.party_id], None)
+            unit.delete(attendance)
+
+    def _check_against_check_ins(
+        self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
+    ) -> None:
+        """Reject changes to the attendees of a closed meeting, whose minutes and quorum use check-ins."""
+        if not any(party_ids):  # guests are always typed by hand
+            return
+        attendees = self._load_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
+        is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+        if attendees and (is_attending or not attendees.isdisjoint(party_ids)):
+            raise AttendanceLockedError(
+                N_(
+                    "Attendance was recorded during the sitting. "
+                    "To correct it, open the minutes and choose “Arrival or departure”."
+                )
+            )
+
+    def _find_or_build_attendance(self, unit: WriteUnit, command: RecordPresence) -> Attendance:
+        if command.attendance_id is not None:
+            return unit.load(Attendance, command.attendance_id)
+        if command.party_id is None:
+            return Attendance(
+                meeting_id=command.meeting_id,
+                name=command.name.strip(),
+                organisation=command.organisation.strip(),
+                title=command.title.strip(),
+                presence=command.presence,
+                votes=0,
+            )
+        existing = queries.load_attendance_record(unit.session, command.meeting_id, command.party_id)
+        if existing is not None:
+            return existing
+        expected = {
+            entry.party_id: entry for entry in self._load_roll(unit, unit.get(Meeting, command.meeting_id)).entries
+        }.get(command.party_id)
+        return Attendance(
+            meeting_id=command.meeting_id,
+            party_id=command.party_id,
+            name=command.name.strip() or unit.get(Party, command.party_id).name,
+            organisation=command.organisation.strip() or (expected.representative if expected else ""),
+            presence=command.presence,
+            votes=expected.votes if expected else 0,
+        )
+
+
+def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail) -> None:
+    """Store the electoral roll of an assembly, or the member list of a committee, as frozen."""
+    roll = unit.add(
+        Roll(
+            meeting_id=meeting.id,
+            reference_on=detail.reference_on,
+            frozen_at=unit.now,
+            college_weights=load_college_weights(unit.session),
+        )
+    )
+    save_roll_lines(unit, roll.id, detail.entries)
+
+
+def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:
+    """Add entries to a stored roll; ``correction`` explains an addition made after freezing."""
+    unit.insert_rows(
+        RollLine,
+        [
+            {
+                **RollLine.column_values(entry),
+                "roll_id": roll_id,
+                "correction": correction,
+                "membership_id": entry.membership_id or None,
+                "reasons": serialize_reasons(entry.reasons),
+            }
+            for entry in entries
+        ],
+    )

@@ -1,0 +1,65 @@
+"""Define the command that answers a question of the statutes interview."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import PARAMETERS_BY_NAME
+from secretariat.features.meetings.statutes.rules import FilledBlanks
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnswerQuestion:
+    """Record the sentences of a question that the statutes contain, effective from a date.
+
+    The statutes are recorded as silent on the other sentences. ``lines`` and ``articles`` are keyed by sentence; a
+    sentence without an article takes that of the first.
+    """
+
+    question: str
+    effective_on: date
+    lines: Mapping[str, FilledBlanks] = field(default_factory=dict)
+    articles: Mapping[str, str] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        question = QUESTIONS_BY_KEY.get(self.question)
+        blanks = {line.key: line.blanks.keys() for line in question.lines} if question else {}
+        if question is None or any(filled.keys() != blanks.get(key) for key, filled in self.lines.items()):
+            check.add_error("question", N_("The statutes have no such rule for this kind of meeting."))
+            check.finish()
+        for line in QUESTIONS_BY_KEY[self.question].lines:
+            values = line.to_rule_values(self.lines[line.key]) if line.key in self.lines else {}
+            bounds = [values.get(name) for name in line.names if name.endswith(("floor", "cap", "seats"))]
+            if len(bounds) == 2 and bounds[0] and bounds[1] and bounds[0] > bounds[1]:
+                check.add_error("lines", N_("The minimum is above the maximum: change one of them."))
+        check.finish()
+
+    def iter_rule_commands(self) -> Iterator[SetStatute]:
+        """Yield a command for each rule of the question, set or silent. Raises ``ValidationError``."""
+        question = QUESTIONS_BY_KEY[self.question]
+        for line in question.lines:
+            values = line.to_rule_values(self.lines[line.key]) if line.key in self.lines else {}
+            article = self.articles.get(line.key, "").strip() or self.articles.get(question.main.key, "")
+            for name in filter(PARAMETERS_BY_NAME.__contains__, line.names):
+                yield SetStatute(
+                    meeting_kind=line.kind,
+                    name=name,
+                    value=values.get(name),
+                    effective_on=self.effective_on,
+                    article=article if name in values else "",
+                    is_silent=name not in values,
+                )
+
+    def board_values(self) -> dict[str, Any]:
+        """Return the answered seats and term of the board, which are stored on the committee itself."""
+        line = QUESTIONS_BY_KEY[self.question].main
+        values = line.to_rule_values(self.lines[line.key]) if line.key in self.lines else {}
+        return {name: value for name, value in values.items() if name not in PARAMETERS_BY_NAME}

@@ -1,0 +1,49 @@
+"""Update the majority of resolutions when the subject or part of their agenda item changes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from secretariat.core.i18n import _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting.queries import build_majority_rule, get_resolution_rule, load_resolutions
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+
+
+def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
+    """Update the statutory majority of pending resolutions after their agenda item changed.
+
+    Yields a notice for each resolution that keeps a custom majority or now needs a secret ballot.
+    """
+    session = unit.session
+    for item_id, (before, _after) in unit.find_changed_rows(
+        MeetingAgendaItem, MeetingAgendaItem.subject.key, MeetingAgendaItem.part.key
+    ).items():
+        if not before:
+            continue
+        from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+
+        item = unit.get(MeetingAgendaItem, item_id)
+        meeting, subject = unit.get(Meeting, item.meeting_id), AgendaSubject(before.get("subject", item.subject))
+        for resolution in load_resolutions(session, meeting.id):
+            if resolution.agenda_item_id != item_id or resolution.state is not ResolutionState.PENDING:
+                continue
+            former = build_majority_rule(load_statutes_for_subject(session, meeting, resolution.part, subject))
+            if meeting.kind is MeetingKind.MIXED and resolution.part is AssemblyPart(before.get("part", item.part)):
+                resolution.part = item.part
+            statutes = load_statutes_for_subject(session, meeting, resolution.part, item.subject)
+            if get_resolution_rule(resolution) == former:
+                set_majority_rule(resolution, build_majority_rule(statutes))
+            elif former != build_majority_rule(statutes) != get_resolution_rule(resolution):
+                yield _("Resolution {number} keeps its own majority: check it.", number=resolution.number)
+            wants_secret = statutes.statutes_vote_secret and item.subject is AgendaSubject.STATUTES
+            if wants_secret and resolution.method is not VoteProcedure.SECRET:
+                yield _(
+                    "The statutes ask for a secret ballot on resolution {number}: change it.", number=resolution.number
+                )
+    session.flush()

@@ -1,0 +1,200 @@
+"""Load the interview answers, the matching passages of the statutes, and their effects."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import (
+    ASSEMBLIES,
+    PARAMETERS_BY_NAME,
+    MeetingKind,
+    StatuteRuleGroup,
+    Statutes,
+    resolve_statutes,
+)
+from secretariat.features.association.rules.statutes_in_force import DatedParameter
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.rules import AssemblyPart, MeetingState, RollEntry
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rows import (
+    StatuteEffect,
+    StatuteEffectsPreview,
+    StatutesAdoption,
+    StatutesInterview,
+    StatutesText,
+)
+from secretariat.features.meetings.statutes.rules.answers_from_saved_rules import build_answer, filter_question_rules
+from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BOARD
+from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
+from secretariat.features.meetings.statutes.rules.questions import (
+    INTERVIEW_RULE_KEYS,
+    QUESTIONS,
+    find_inapplicable_questions,
+)
+from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+
+_KINDS = (MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.BOARD)
+_ASSUMED_DELAY = timedelta(days=45)  # time until the next assembly if none is planned
+_ROLL_RULE_NAMES = tuple(
+    name
+    for name, parameter in PARAMETERS_BY_NAME.items()
+    if parameter.group in (StatuteRuleGroup.VOTERS, StatuteRuleGroup.GUARD)
+)
+
+
+def load_interview(session: Session, today: date) -> StatutesInterview:
+    """Load the latest answers of the statutes interview, even if not in force yet, and their history."""
+    recorded = association_queries.load_statute_rows(session)
+    body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
+    board = {name: getattr(body, name) for name in BOARD.names if name not in PARAMETERS_BY_NAME} if body else {}
+    histories = {}
+    for question in QUESTIONS:
+        question_rules = filter_question_rules(question, recorded)
+        days = sorted({rule.effective_on for rule in question_rules}, reverse=True)
+        histories[question.key] = tuple(
+            replace(build_answer(question, question_rules, day, board), since=day) for day in days
+        )
+    answer_dates = [rule.effective_on for rule in recorded if (rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS]
+    first_on = session.scalar(select(func.min(Meeting.held_on))) or today
+    answers = {question.key: build_answer(question, recorded, date.max, board) for question in QUESTIONS}
+    ordinary, extra, board_rules = (resolve_statutes(recorded, kind, date.max) for kind in _KINDS)
+    return StatutesInterview(
+        today=today,
+        since=max(answer_dates, default=min(first_on, today)),
+        answers=answers,
+        histories=histories,
+        useless=find_inapplicable_questions(
+            ordinary, extra, board_rules, [key for key, answer in answers.items() if answer.since]
+        ),
+        board=board,
+        adoptions=_load_adoptions(session),
+        drafts=tuple((meeting.title, meeting.held_on, meeting.kind) for meeting in load_unfrozen_meetings(session)),
+    )
+
+
+def load_unfrozen_meetings(session: Session) -> list[Meeting]:
+    """Load the draft meetings that have no snapshot of the statutes yet, in date order."""
+    query = select(Meeting).where(Meeting.state == MeetingState.DRAFT).order_by(Meeting.held_on, Meeting.id)
+    return [meeting for meeting in session.scalars(query) if meeting.statutes is None]
+
+
+def _load_adoptions(session: Session) -> tuple[StatutesAdoption, ...]:
+    """Load the open and closed assemblies, latest first."""
+    changes = (
+        select(Resolution.meeting_id, func.min(Resolution.number))
+        .join(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
+        .where(MeetingAgendaItem.subject == AgendaSubject.STATUTES, Resolution.state == ResolutionState.ADOPTED)
+        .group_by(Resolution.meeting_id)
+    )
+    numbers = {row[0]: row[1] for row in session.execute(changes)}
+    held = select(Meeting.id, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id.desc())
+    held = held.where(Meeting.kind.in_(ASSEMBLIES), Meeting.state.in_((MeetingState.OPEN, MeetingState.CLOSED)))
+    return tuple(
+        StatutesAdoption(meeting_id=id_, held_on=on, number=numbers.get(id_)) for id_, on in session.execute(held)
+    )
+
+
+def load_statutes_passages(session: Session) -> StatutesText | None:
+    """Load the passage for each question from the latest PDF of the statutes; None without a PDF."""
+    text = association_queries.load_statute_text(session, date.max)
+    if text is None:
+        return None
+    sentences = split_statutes_sentences(text.pages)
+    passages = {
+        question.key: passage for question in QUESTIONS if (passage := find_statutes_passage(question, sentences))
+    }
+    return StatutesText(file_name=text.file_name, has_text=bool(sentences), passages=passages)
+
+
+def preview_answer_effects(
+    session: Session, today: date, since: date, answer: AnswerQuestion | None
+) -> StatuteEffectsPreview:
+    """Compute the effects of the statutes on the next assembly from ``since``, before and after an answer."""
+    recorded = association_queries.load_statute_rows(session)
+    coming = (
+        draft
+        for draft in load_unfrozen_meetings(session)
+        if draft.kind in ASSEMBLIES and draft.held_on >= max(today, since)
+    )
+    meeting = next(coming, None)
+    held_on = meeting.held_on if meeting else max(today, since) + _ASSUMED_DELAY
+    calculator = _EffectsCalculator(session, today)
+    before = calculator.compute_for_rules(recorded, held_on, meeting)
+    assemblies = select(Meeting).where(Meeting.kind.in_(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
+    latest = session.scalars(assemblies.order_by(Meeting.held_on.desc())).all()
+    last = next((assembly for assembly in latest if assembly.statutes is not None), None)
+    return StatuteEffectsPreview(
+        title=meeting.title if meeting else "",
+        held_on=held_on,
+        before=before,
+        after=before
+        if answer is None
+        else calculator.compute_for_rules((*recorded, *answer.iter_rule_commands()), held_on, meeting),
+        frozen_held_on=last.held_on if last else None,
+        frozen=calculator.compute_for_meeting(last) if last else {},
+    )
+
+
+class _EffectsCalculator:
+    """Compute effects under several rule sets, loading each distinct roll once."""
+
+    def __init__(self, session: Session, today: date) -> None:
+        self._session, self._today = session, today
+        self._rolls: dict[tuple[Any, ...], Sequence[RollEntry]] = {}
+        body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
+        in_office = (
+            (mandate for mandate in load_mandate_rows(session, today, body.id) if mandate.is_sitting) if body else ()
+        )
+        self._board_count = len({mandate.person_id for mandate in in_office})
+
+    def compute_for_rules(
+        self, recorded: Sequence[DatedParameter], held_on: date, draft: Meeting | None
+    ) -> dict[str, StatuteEffect]:
+        """Compute the effects of the given rules on a hypothetical assembly."""
+        meeting = Meeting(id=0, kind=MeetingKind.ORDINARY, held_on=held_on, roll_on=draft.roll_on if draft else None)
+        return self._compute_effects(meeting, *(resolve_statutes(recorded, kind, held_on) for kind in _KINDS))
+
+    def compute_for_meeting(self, meeting: Meeting) -> dict[str, StatuteEffect]:
+        """Compute the effects of the rules frozen in a convened assembly."""
+        own = meeting_queries.load_meeting_statutes(self._session, meeting)
+        board = association_queries.load_statutes_on(self._session, MeetingKind.BOARD, meeting.held_on)
+        return self._compute_effects(
+            meeting, own, load_statutes_for_part(self._session, meeting, AssemblyPart.EXTRAORDINARY), board
+        )
+
+    def _compute_effects(
+        self, meeting: Meeting, ordinary: Statutes, extra: Statutes, board: Statutes
+    ) -> dict[str, StatuteEffect]:
+        return compute_statute_effects(
+            StatutesScenario(
+                held_on=meeting.held_on,
+                territory=association_queries.load_territory(self._session),
+                ordinary=ordinary,
+                extraordinary=extra,
+                board=board,
+                roll=self._load_roll(meeting, ordinary),
+                extraordinary_roll=self._load_roll(meeting, extra),
+                board_count=self._board_count,
+            )
+        )
+
+    def _load_roll(self, meeting: Meeting, rules: Statutes) -> Sequence[RollEntry]:
+        key = (meeting.id, *(getattr(rules, name) for name in _ROLL_RULE_NAMES))
+        if key not in self._rolls:
+            self._rolls[key] = load_roll_detail(self._session, meeting, rules, self._today).entries
+        return self._rolls[key]

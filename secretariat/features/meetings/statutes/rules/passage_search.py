@@ -1,0 +1,254 @@
+"""Find the passage of the statutes that answers a question, and extract suggested values from it.
+
+The values are only suggestions for the user to confirm.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.statutes.rules import (
+    UNSPECIFIED,
+    BlankValue,
+    FilledBlanks,
+    FillInSentence,
+    SentenceBlank,
+    StatuteQuestion,
+)
+from secretariat.features.meetings.statutes.rules.question_blanks import (
+    EXCEPT_ELECTIONS_PATTERN,
+    NO_REQUESTERS,
+    REQUEST_PATTERN,
+)
+
+_HEADING = re.compile(r"\s*art(?:icle|\.)\s*(\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(.*)")
+_SENTENCE_END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
+_MAX_TITLE_LENGTH = 70  # Longer text after an article number is body text, not a title.
+_MAX_SENTENCE_LENGTH = 600
+_DECISION_PATTERN = "decision|decide|deliber|resolution|statu|preponderante"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatutesSentence:
+    """Hold one sentence of the statutes.
+
+    ``page`` counts from 1. ``heading`` is the article's title in lower case without accents.
+    """
+
+    text: str
+    page: int
+    article: str
+    heading: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatutesPassage:
+    """Hold the excerpt of the statutes that answers a question, with the values extracted from it.
+
+    ``marks`` are the (start, end) offsets in ``text`` of the words that gave the values.
+    """
+
+    text: str
+    page: int
+    article: str
+    blanks: Mapping[str, BlankValue]
+    added: Mapping[str, FilledBlanks]  # Values found for the question's optional sentences, by sentence key.
+    marks: tuple[tuple[int, int], ...]
+
+    def fill_blanks(self, line: FillInSentence, defaults: FilledBlanks) -> dict[str, BlankValue]:
+        """Return the values of a sentence's blanks, preferring those extracted from the passage.
+
+        A blank that was not found is left unspecified if it allows that, else taken from ``defaults``.
+        """
+        unspecified = {key: (UNSPECIFIED,) for key, blank in line.blanks.items() if (UNSPECIFIED,) in blank.options}
+        return {**defaults, **unspecified, **self.blanks}
+
+
+def lower_without_accents(text: str) -> str:
+    """Lower-case a text and strip its accents, keeping every character at the same offset."""
+    return "".join("'" if char == "’" else unicodedata.normalize("NFD", char)[0].lower()[0] for char in text)
+
+
+def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
+    """Split page texts into sentences tagged with their article and page.
+
+    A sentence that spans a page break stays whole.
+    """
+    sentences: list[StatutesSentence] = []
+    article, heading, pending, pending_page = "", "", "", 1
+
+    def flush(*, is_whole: bool) -> str:
+        parts = _SENTENCE_END.split(pending)
+        rest = "" if is_whole else parts.pop()
+        for part in filter(None, parts):
+            sentences.append(
+                StatutesSentence(text=part[:_MAX_SENTENCE_LENGTH], page=pending_page, article=article, heading=heading)
+            )
+        return rest
+
+    for page, line in _iter_page_lines(pages):
+        head = _HEADING.match(lower_without_accents(line))
+        if head and line[0] == "A":  # not « article 12 » at the beginning of a line in mid-sentence
+            flush(is_whole=True)
+            is_title = len(head[2]) <= _MAX_TITLE_LENGTH
+            article = "1" if head[1] == "premier" else line[head.start(1) : head.end(1)]
+            heading, pending, pending_page = (
+                head[2] if is_title else "",
+                "" if is_title else line[head.start(2) :],
+                page,
+            )
+            continue
+        pending_page = pending_page if pending else page
+        pending = f"{pending} {line}".strip()
+        count = len(sentences)
+        pending = flush(is_whole=False)[-4 * _MAX_SENTENCE_LENGTH :]
+        pending_page = page if len(sentences) > count else pending_page
+    flush(is_whole=True)
+    return sentences
+
+
+def _iter_page_lines(pages: Sequence[str]) -> Iterator[tuple[int, str]]:
+    for page, text in enumerate(pages, start=1):
+        for line in unicodedata.normalize("NFC", text).splitlines():
+            if line.strip():
+                yield page, " ".join(line.split())
+
+
+def find_statutes_passage(question: StatuteQuestion, sentences: Sequence[StatutesSentence]) -> StatutesPassage | None:
+    """Find the passage of the statutes that best answers a question, or None.
+
+    Among the sentences about the right kind of meeting, the first that fills the most blanks wins. A second-assembly
+    rule for extraordinary assemblies is used only if there is none for ordinary ones.
+    """
+    cue = re.compile(question.cue)
+    relevant = [
+        sentence
+        for sentence in sentences
+        if _is_relevant(question, sentence) and cue.search(lower_without_accents(sentence.text))
+    ]
+    if question.key == "second":
+        relevant = [sentence for sentence in relevant if not _concerns_extraordinary_assembly(sentence)] or relevant
+    passages = [_parse_passage(question, sentence) for sentence in relevant]
+    if question.key == "secret":
+        passages = _filter_secret_ballot_values(passages)
+    best = max(passages, key=lambda passage: len(passage.blanks), default=None)
+    if best is not None:
+        for passage in passages if question.is_scattered else _iter_continuations(question, best, sentences):
+            adds_values = passage.blanks.keys() - best.blanks.keys() or passage.added.keys() - best.added.keys()
+            if adds_values and passage.article == best.article:
+                best = _join_passages(best, passage)
+    return best
+
+
+def _iter_continuations(
+    question: StatuteQuestion, passage: StatutesPassage, sentences: Sequence[StatutesSentence]
+) -> Iterator[StatutesPassage]:
+    """Yield the sentences that continue a passage (« Ils sont élus pour… ») on the same subject."""
+    is_near = False
+    for sentence in sentences if question.sequel else ():
+        text = lower_without_accents(sentence.text)
+        is_continuation = bool(
+            re.search(question.sequel, text) and (is_near or re.match("les? .*(?:admin|conseil)", text))
+        )
+        if is_continuation:
+            yield _parse_passage(question, sentence)
+        is_near = is_continuation or sentence.text == passage.text
+
+
+def _filter_secret_ballot_values(candidates: Sequence[StatutesPassage]) -> list[StatutesPassage]:
+    """Keep the values only of passages that mention a request for a secret ballot.
+
+    The value « nobody » is kept only if no passage mentions such a request.
+    """
+    with_request = [
+        passage for passage in candidates if re.search(REQUEST_PATTERN, lower_without_accents(passage.text))
+    ]
+    passages = []
+    for passage in (*with_request, *(candidate for candidate in candidates if candidate not in with_request)):
+        is_valid = not with_request if NO_REQUESTERS in passage.blanks.values() else passage in with_request
+        passages.append(
+            passage if is_valid else replace(passage, blanks={}, marks=passage.marks if passage.added else ())
+        )
+    return passages
+
+
+def _join_passages(first: StatutesPassage, second: StatutesPassage) -> StatutesPassage:
+    prefix = f"{first.text} […] "
+    return replace(
+        first,
+        text=prefix + second.text,
+        blanks={**second.blanks, **first.blanks},
+        added={**second.added, **first.added},
+        marks=(*first.marks, *((start + len(prefix), end + len(prefix)) for start, end in second.marks)),
+    )
+
+
+def _concerns_extraordinary_assembly(sentence: StatutesSentence) -> bool:
+    text = f"{sentence.heading} {lower_without_accents(sentence.text)}"
+    return bool(re.search("extraordinaire|modifi.*statuts|statuts.*modifi", text))
+
+
+def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
+    text, heading = (
+        re.sub(f"{EXCEPT_ELECTIONS_PATTERN}[^,;]*", "", lower_without_accents(sentence.text)),
+        sentence.heading,
+    )
+    of_board = bool(re.search("conseil|bureau|administrat", heading)) and "assemblee" not in heading
+    of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
+    if question.main.kind is MeetingKind.BOARD:
+        return of_board or (question.key != "board_meeting" and "conseil" in text)
+    is_extraordinary = _concerns_extraordinary_assembly(sentence)
+    is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text))
+    if of_board or ("dissol" in heading and "modifi" not in heading):
+        return False
+    is_about_election = re.search(r"\b(?:candidat|elue?s?\b|elit\b|elire|election)", text)
+    if question.key in ("majority", "change", "tie") and is_about_election and not re.search(_DECISION_PATTERN, text):
+        return False
+    if question.key.endswith(("quorum", "notice")) and is_second:
+        return False
+    return (
+        is_extraordinary
+        if question.main.kind is MeetingKind.EXTRAORDINARY
+        else not is_extraordinary or question.key == "second"
+    )
+
+
+def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> StatutesPassage:
+    text = lower_without_accents(sentence.text)
+    values_by_line: dict[str, dict[str, BlankValue]] = {}
+    marks = []
+    for line in question.lines if question.is_scattered else (question.main,):
+        for key, blank in line.blanks.items():
+            if match := _match_option(blank, text):
+                values_by_line.setdefault(line.key, {})[key] = match[0]
+                marks.append(match[1])
+    return StatutesPassage(
+        text=sentence.text,
+        page=sentence.page,
+        article=sentence.article,
+        blanks=values_by_line.pop(question.main.key, {}),
+        added=values_by_line,
+        marks=tuple(sorted(marks)),
+    )
+
+
+def _match_option(blank: SentenceBlank, text: str) -> tuple[BlankValue, tuple[int, int]] | None:
+    """Return the option mentioned first in a text with its span, or None.
+
+    Among overlapping matches the longest wins: « deux tiers » over « tiers ».
+    """
+    cues = ((value, blank.cue(value)) for value in blank.options)
+    matches = [
+        (value, match.span()) for value, cue in cues if cue and (match := re.search(rf"\b(?:{cue})(?!\w)", text))
+    ]
+    if not matches:
+        return None
+    _start, first_end = min(span for _value, span in matches)
+    return max(
+        (candidate for candidate in matches if candidate[1][0] < first_end),
+        key=lambda candidate: candidate[1][1] - candidate[1][0],
+    )

@@ -1,0 +1,279 @@
+"""Define the twenty questions about the statutes, in order, and find those that do not apply."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from secretariat.core.i18n import N_
+from secretariat.features.association.rules import MeetingKind, Statutes
+from secretariat.features.meetings.statutes.rules import StatuteQuestion
+from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as s
+from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
+from secretariat.features.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
+
+_CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
+_VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
+_BOARD = N_("Board of directors")
+_QUORUM_PATTERN = (
+    "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"
+    "|(?:membres|conseil) doi(?:t|vent) (?:etre present|prendre part)"
+)
+_SENIORITY_PATTERN = "anciennete|depuis (?:au moins|plus d)"
+_PROXY_PATTERN = "pouvoirs?|procurations?"
+
+QUESTIONS: tuple[StatuteQuestion, ...] = (
+    StatuteQuestion(
+        key="convener",
+        chapter=_CONVENING,
+        title=N_("Who convenes the assembly"),
+        effect="convener",
+        cue="convoqu|convocation",
+        silence=N_("The president convenes."),
+        lines=(
+            s.CONVENER,
+            build_extraordinary_variant(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
+            s.REQUEST,
+            s.EXTRAORDINARY_REQUEST,
+            s.AGENDA,
+            s.EXTRAORDINARY_AGENDA,
+            s.UNANNOUNCED,
+            s.WITHIN,
+        ),
+        links=((s.REQUEST.add_label, ("request",)),),
+    ),
+    StatuteQuestion(
+        key="notice",
+        chapter=_CONVENING,
+        title=N_("Notice of the convocation"),
+        effect="notice",
+        cue="(?:convoqu|convocation).*avant|avant.*(?:convoqu|convocation)",
+        silence=N_("The law asks for a reasonable notice: 15 days are advised, and never printed as a rule."),
+        lines=(
+            s.NOTICE,
+            build_extraordinary_variant(
+                s.NOTICE, N_("For an extraordinary assembly, they leave at least {delay} before, {mode}.")
+            ),
+            s.CHANNEL,
+            s.CLAUSE,
+        ),
+    ),
+    StatuteQuestion(
+        key="voters",
+        chapter=_VOTERS,
+        title=N_("Right to vote"),
+        effect="voters",
+        cue="droit de vote|votent|voix deliberative|assemblee.*(?:comprend|se compose|est composee)",
+        silence=N_("All members vote, whether they have paid or not."),
+        lines=(s.VOTERS, s.LEGAL_PERSONS, s.ATTENDANCE),
+    ),
+    StatuteQuestion(
+        key="seniority",
+        chapter=_VOTERS,
+        title=N_("Seniority"),
+        effect="voters",
+        cue=f"(?:vot|assemblee).*(?:{_SENIORITY_PATTERN})|(?:{_SENIORITY_PATTERN}).*vot",
+        silence=N_("New members vote too."),
+        lines=(s.SENIORITY,),
+    ),
+    StatuteQuestion(
+        key="votes",
+        chapter=_VOTERS,
+        title=N_("Votes of each member"),
+        effect="voters",
+        cue="une (?:seule )?voix",
+        silence=N_("One vote each, unless you give more to a category."),
+        lines=(
+            s.VOTES,
+            build_extraordinary_variant(s.VOTES, N_("At an extraordinary assembly, each member has {votes}.")),
+        ),
+    ),
+    StatuteQuestion(
+        key="quorum",
+        chapter=_QUORUM,
+        title=N_("Quorum of the ordinary assembly"),
+        effect="quorum",
+        cue=_QUORUM_PATTERN,
+        silence=N_("There is then no quorum: the assembly decides whatever the number present."),
+        lines=(s.QUORUM, s.BOUNDS, s.HALVED, s.STATUTES_QUORUM, s.DISSOLUTION_QUORUM),
+        links=(
+            (N_("Another quorum for a subject"), ("statutes_quorum", "dissolution_quorum")),
+            (s.BOUNDS.add_label, ("bounds",)),
+        ),
+    ),
+    StatuteQuestion(
+        key="second",
+        chapter=_QUORUM,
+        title=N_("Second assembly, when the quorum fails"),
+        effect="second",
+        cue="(?:seconde|deuxieme|nouvelle) (?:assemblee|convocation|reunion)"
+        "|convoquee? (?:de nouveau|a nouveau|une autre)",
+        silence=N_("A second assembly needs the same quorum as the first."),
+        lines=(
+            s.SECOND,
+            s.SECOND_BOUNDS,
+            build_extraordinary_variant(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
+            s.EXTRAORDINARY_SECOND_BOUNDS,
+        ),
+        links=((N_("Otherwise at an extraordinary assembly"), ("extraordinary_second",)),),
+    ),
+    StatuteQuestion(
+        key="remote",
+        chapter=_QUORUM,
+        title=N_("Members on video"),
+        effect="quorum",
+        cue="visio|a distance",
+        silence=N_("Video is not provided for: who is connected does not count for the quorum."),
+        lines=(s.REMOTE, build_extraordinary_variant(s.REMOTE, N_("At an extraordinary assembly, they {count}."))),
+    ),
+    StatuteQuestion(
+        key="holder",
+        chapter=_PROXIES,
+        title=N_("Who may hold a proxy"),
+        effect="proxies",
+        cue=(
+            f"(?:faire|etre) representer? par|faire representer|donner (?:un |une )?(?:{_PROXY_PATTERN})|"
+            "vote par procuration"
+        ),
+        silence=N_("A member is represented by whoever he or she likes."),
+        lines=(
+            s.HOLDER,
+            build_extraordinary_variant(s.HOLDER, N_("At an extraordinary assembly, by {holder}.")),
+            s.PROXIES_DUE,
+            s.PROXY_CARRY_OVER,
+        ),
+    ),
+    StatuteQuestion(
+        key="cap",
+        chapter=_PROXIES,
+        title=N_("Number of proxies"),
+        effect="proxies",
+        cue=(
+            f"(?:plus d|maximum|limite|au plus|qu'un).*(?:{_PROXY_PATTERN})|"
+            f"(?:{_PROXY_PATTERN}).*(?:maximum|limite|au plus)"
+        ),
+        silence=N_("One may hold any number of them."),
+        lines=(s.CAP, s.PRESIDENT_CAP),
+    ),
+    StatuteQuestion(
+        key="blank",
+        chapter=_PROXIES,
+        title=N_("Proxy without a name"),
+        effect="proxies",
+        cue=f"(?:{_PROXY_PATTERN}).*(?:en blanc|sans (?:nom|indication|mandataire))",
+        silence=N_("It is not counted."),
+        lines=(s.BLANK_PROXY,),
+    ),
+    StatuteQuestion(
+        key="majority",
+        chapter=_VOTES,
+        title=N_("Majority"),
+        effect="majority",
+        cue=f"majorite|{MORE_FOR_PATTERN}",
+        silence=N_("It takes more for than against."),
+        lines=(s.MAJORITY,),
+    ),
+    StatuteQuestion(
+        key="tie",
+        chapter=_VOTES,
+        title=N_("As many for as against"),
+        effect="majority",
+        cue="preponderante|en cas (?:de partage|d'egalite)",
+        silence=N_("The proposal is rejected."),
+        lines=(s.TIE,),
+    ),
+    StatuteQuestion(
+        key="secret",
+        chapter=_VOTES,
+        title=N_("Secret ballot"),
+        effect="secret",
+        cue=rf"secrets?\b.*(?:{REQUEST_PATTERN})|(?:{REQUEST_PATTERN}).*secrets?\b|mains? levee",
+        is_scattered=True,
+        silence=N_("Whoever chairs decides, with the assembly."),
+        lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
+        links=((s.SECRET_ELECTIONS.add_label, ("secret_elections",)),),
+    ),
+    StatuteQuestion(
+        key="advance",
+        chapter=_VOTES,
+        title=N_("Voting online or by post"),
+        effect="advance",
+        cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
+        is_scattered=True,
+        silence=N_("It is not provided for: one votes at the assembly."),
+        lines=(s.ADVANCE, s.ADVANCE_FOR),
+    ),
+    StatuteQuestion(
+        key="extraordinary_quorum",
+        chapter=_EXTRAORDINARY,
+        title=N_("Quorum of the extraordinary assembly"),
+        effect="extraordinary",
+        cue=f"{_QUORUM_PATTERN}|doit (?:se composer|reunir)",
+        silence=N_("It is that of the ordinary assembly."),
+        lines=(s.EXTRAORDINARY_QUORUM, replace(s.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
+        links=((s.BOUNDS.add_label, ("bounds",)),),
+    ),
+    StatuteQuestion(
+        key="change",
+        chapter=_EXTRAORDINARY,
+        title=N_("Majority to change the statutes"),
+        effect="change",
+        cue=f"majorite|{MORE_FOR_PATTERN}|deux.tiers|trois.quarts",
+        silence=N_("It is that of the other decisions."),
+        lines=(s.CHANGE, s.DISSOLUTION),
+        links=((s.DISSOLUTION.add_label, ("dissolution",)),),
+    ),
+    StatuteQuestion(
+        key="board",
+        chapter=_BOARD,
+        title=N_("Members of the board"),
+        effect="board",
+        cue="conseil.*(?:compose|compte|comprend|de .* membres)",
+        sequel="^(?:ils?|(?:les|ses) (?:administrateurs|membres(?: du conseil)?)|le conseil)(?: d'administration)?"
+        " (?:sont|est) (?:(?:elu|nomme|designe)s? .*pour|renouvel)",
+        silence=N_("The law asks for no board: describe it among the bodies if you have one."),
+        lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.CANDIDATE_SENIORITY, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
+        links=((s.ELECTION.add_label, ("election",)),),
+    ),
+    StatuteQuestion(
+        key="board_meeting",
+        chapter=_BOARD,
+        title=N_("Meetings of the board"),
+        effect="board",
+        cue=f"{_QUORUM_PATTERN}|presence d",
+        silence=N_("It decides whatever the number present."),
+        lines=(s.BOARD_MEETING,),
+    ),
+    StatuteQuestion(
+        key="vacancy",
+        chapter=_BOARD,
+        title=N_("Vacant seat"),
+        effect="vacancy",
+        cue="vacan|coopt",
+        silence=N_("The seat waits for the assembly: the board does not co-opt."),
+        lines=(s.VACANCY,),
+    ),
+)
+QUESTIONS_BY_KEY: Mapping[str, StatuteQuestion] = {question.key: question for question in QUESTIONS}
+INTERVIEW_RULE_KEYS = frozenset(
+    (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
+)
+"""The (meeting kind, rule name) pairs that the questions record."""
+
+
+def find_inapplicable_questions(
+    ordinary: Statutes, extra: Statutes, board: Statutes, answered: Collection[str]
+) -> dict[str, str]:
+    """Find the questions about the statutes that other answers make unnecessary.
+
+    Returns a dict from question key to the reason, an untranslated ``N_`` message.
+    """
+    reasons: dict[str, str] = {}
+    quorums = (ordinary.quorum, extra.quorum, extra.statutes_quorum, extra.dissolution_quorum)
+    if "quorum" in answered and not any(quorums):
+        reasons["second"] = N_("No need to answer: there is no quorum.")
+    if not ordinary.proxies_allowed and not extra.proxies_allowed:
+        reasons["cap"] = reasons["blank"] = N_("No need to answer: there are no proxies.")
+    if not board.has_board:
+        reasons["board_meeting"] = reasons["vacancy"] = N_("No need to answer: there is no board.")
+    return reasons

@@ -1,0 +1,182 @@
+"""Read and record the answers of the interview about the statutes, one undoable action per answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.db.attachments import check_attachment_size, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.models import StatuteParameter, StatuteText
+from secretariat.features.association.rules.statutes_in_force import select_rules_in_force
+from secretariat.features.association.save_statute_rules import save_statute_rules
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries import find_committee_by_name
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.statutes import queries
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
+from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.voting import queries as voting_queries
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+from secretariat.pdf.merge_and_sanitize import extract_page_texts, sanitize_pdf
+
+
+class EffectiveDateConflictError(UserError):
+    """Raised when answers would be moved onto or past the effective date of other answers."""
+
+
+class StatutesService(BaseService):
+    """Read and record the answers about the statutes, their effective date and the statutes' PDF."""
+
+    text = query_method(queries.load_statutes_passages)
+
+    def load_sanitized_pdf(self) -> bytes:
+        """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""
+        with self._store.read() as unit:
+            file = association_queries.load_statutes_file(unit.session, date.max)
+        return sanitize_pdf(file[1]) if file else b""
+
+    def interview(self) -> StatutesInterview:
+        """Load every question about the statutes with its recorded answers."""
+        with self._store.read() as unit:
+            return queries.load_interview(unit.session, self._today(unit))
+
+    def preview_outcome(self, since: date, answer: AnswerQuestion | None = None) -> StatuteEffectsPreview:
+        """Compute the effects of the statutes on the first assembly from ``since`` on, without saving.
+
+        With ``answer``, also compute the effects after that answer.
+        """
+        with self._store.read() as unit:
+            return queries.preview_answer_effects(unit.session, self._today(unit), since, answer)
+
+    def record_answer(self, command: AnswerQuestion) -> None:
+        """Record an answer about the statutes, replacing any answer with the same effective date.
+
+        Meetings already convened keep their rules.
+        """
+        question = QUESTIONS_BY_KEY[command.question]
+        with (
+            self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit,
+            sync_resolution_rules(unit),
+        ):
+            recorded = association_queries.load_statute_rows(unit.session)
+            # An optional sentence that was never added need not be recorded as unspecified.
+            save_statute_rules(
+                unit,
+                (
+                    rule
+                    for rule in command.iter_rule_commands()
+                    if not rule.is_silent
+                    or (rule.meeting_kind is question.main.kind and rule.name in question.main.names)
+                    or rule.name in select_rules_in_force(recorded, rule.meeting_kind, command.effective_on)
+                ),
+            )
+            if board_values := command.board_values():
+                board = _get_or_create_board(unit)
+                for name, value in board_values.items():
+                    setattr(board, name, value)
+
+    def delete_answer(self, question: str, effective_on: date) -> None:
+        """Delete a question's answer of one date, so that the previous answer or the law applies again."""
+        slots = {(line.kind, name) for line in QUESTIONS_BY_KEY[question].lines for name in line.names}
+        with self._store.write(N_("Rule of the statutes removed")) as unit, sync_resolution_rules(unit):
+            for row in _load_parameters(unit, effective_on):
+                if (row.meeting_kind, row.name) in slots:
+                    unit.delete(row)
+
+    def change_effective_date(self, from_on: date, to_on: date) -> None:
+        """Move the answers and the PDF of the statutes from one effective date to another.
+
+        Raises ``EffectiveDateConflictError`` if they would reach or pass other answers to the same rules.
+        """
+        with (
+            self._store.write(N_("Statutes in force since {day}"), day=format_date(to_on)) as unit,
+            sync_resolution_rules(unit),
+        ):
+            moved = [
+                row for row in _load_parameters(unit, from_on) if (row.meeting_kind, row.name) in INTERVIEW_RULE_KEYS
+            ]
+            slots = {(row.meeting_kind, row.name) for row in moved}
+            first, last = sorted((from_on, to_on))
+            for other in association_queries.load_statute_rows(unit.session):
+                other_date = other.effective_on
+                if (other.meeting_kind, other.name) in slots and first <= other_date <= last and other_date != from_on:
+                    raise EffectiveDateConflictError(
+                        N_("Other statutes hold since {day}: choose another day."), day=format_date(other_date)
+                    )
+            for row in moved:
+                row.effective_on = to_on
+            text = _find_statute_text(unit, from_on)
+            if text is not None and _find_statute_text(unit, to_on) is None:
+                text.effective_on = to_on
+
+    def attach_pdf(self, content: bytes, file_name: str, effective_on: date) -> None:
+        """Store the PDF of the statutes in force from a date, with its extracted text.
+
+        Raises ``UserError`` if the file is empty or unreadable.
+        """
+        check_attachment_size(content, file_name)
+        pages = extract_page_texts(content, file_name)
+        with self._store.write(N_("Statutes attached: {name}"), name=file_name) as unit:
+            digest = store_attachment(unit.session, content, file_name=file_name, media_type="application/pdf")
+            text = _find_statute_text(unit, effective_on)
+            if text is None:
+                unit.add(StatuteText(effective_on=effective_on, file_name=file_name, digest=digest, pages=pages))
+            else:
+                text.file_name, text.digest, text.pages = file_name, digest, pages
+
+
+def _load_parameters(unit: WriteUnit, effective_on: date) -> list[StatuteParameter]:
+    return list(unit.session.scalars(select(StatuteParameter).where(StatuteParameter.effective_on == effective_on)))
+
+
+def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | None:
+    return unit.session.scalar(select(StatuteText).where(StatuteText.effective_on == effective_on))
+
+
+def _get_or_create_board(unit: WriteUnit) -> Committee:
+    name = _(CommitteeKind.BOARD.label)
+    board = meeting_queries.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
+    if board is None and find_committee_by_name(unit.session, name) is not None:
+        raise UserError(N_("There is already a body named “{name}”: choose another name."), name=name)
+    return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
+
+
+@contextmanager
+def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
+    """Apply the block's changes of the statutes to the majority rules of pending resolutions.
+
+    Convened meetings and resolutions with a custom rule are left alone.
+    """
+
+    def load_default_rules() -> dict[Resolution, MajorityRule]:
+        session = unit.session
+        return {
+            resolution: voting_queries.build_majority_rule(
+                load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+            )
+            for meeting in queries.load_unfrozen_meetings(session)
+            for resolution in voting_queries.load_resolutions(session, meeting.id)
+            if resolution.state is ResolutionState.PENDING
+        }
+
+    before = load_default_rules()
+    yield
+    unit.session.flush()
+    for resolution, rule in load_default_rules().items():
+        if voting_queries.get_resolution_rule(resolution) == before[resolution] != rule:
+            set_majority_rule(resolution, rule)

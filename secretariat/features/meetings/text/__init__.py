@@ -1,0 +1,365 @@
+"""Format notice periods, quorums and majorities as sentences for screens, letters and minutes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, time
+
+from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
+from secretariat.features.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
+from secretariat.features.meetings.rules import ConvocationDeadline, QuorumFigures, Reason
+
+_ARTICLE = re.compile(r"^art(?:icle|\.)?\s*(?P<number>[0-9].*)$", re.IGNORECASE)
+_NUMBERS = {
+    1: N_("one"),
+    2: N_("two"),
+    3: N_("three"),
+    4: N_("four"),
+    5: N_("five"),
+    6: N_("six"),
+    7: N_("seven"),
+    8: N_("eight"),
+    9: N_("nine"),
+    10: N_("ten"),
+    14: N_("fourteen"),
+    15: N_("fifteen"),
+    20: N_("twenty"),
+    21: N_("twenty-one"),
+    30: N_("thirty"),
+}
+TO_MEETING: Mapping[MeetingKind, str] = {
+    MeetingKind.ORDINARY: N_("to the ordinary general meeting"),
+    MeetingKind.EXTRAORDINARY: N_("to the extraordinary general meeting"),
+    MeetingKind.MIXED: N_("to the mixed general meeting"),
+    MeetingKind.BOARD: N_("to the meeting of the board"),
+    MeetingKind.BUREAU: N_("to the meeting of the bureau"),
+    MeetingKind.COMMISSION: N_("to the meeting of the commission"),
+}
+OF_MEETING: Mapping[MeetingKind, str] = {
+    MeetingKind.ORDINARY: N_("of the ordinary general meeting"),
+    MeetingKind.EXTRAORDINARY: N_("of the extraordinary general meeting"),
+    MeetingKind.MIXED: N_("of the mixed general meeting"),
+    MeetingKind.BOARD: N_("of the meeting of the board"),
+    MeetingKind.BUREAU: N_("of the meeting of the bureau"),
+    MeetingKind.COMMISSION: N_("of the meeting of the commission"),
+}
+SHORT_MEETING: Mapping[MeetingKind, str] = {
+    MeetingKind.ORDINARY: N_("Ordinary GM"),
+    MeetingKind.EXTRAORDINARY: N_("Extraordinary GM"),
+    MeetingKind.MIXED: N_("Mixed GM"),
+    MeetingKind.BOARD: N_("Board meeting"),
+    MeetingKind.BUREAU: N_("Bureau meeting"),
+    MeetingKind.COMMISSION: N_("Commission meeting"),
+}
+
+
+def format_article(article: str) -> str:
+    """Expand an article reference, « art. 9 » to « l’article 9 ». Other forms are kept as typed."""
+    match = _ARTICLE.match(article.strip())
+    return _("article {number}", number=match["number"]) if match else article.strip()
+
+
+def spell_out_number(number: int) -> str:
+    """Spell out a common small number, e.g. « quinze »; return digits for the others."""
+    spelled = _NUMBERS.get(number)
+    return _(spelled) if spelled else str(number)
+
+
+def capitalise_first(text: str) -> str:
+    return text[:1].upper() + text[1:]
+
+
+def format_reasons(reasons: Sequence[Reason]) -> str:
+    """Translate reasons, such as « cotisation 2026 impayée », and join them with semicolons."""
+    return join_clauses(_(message, **values) if values else _(message) for message, values in reasons)
+
+
+def join_clauses(parts: Iterable[str]) -> str:
+    """Join the non-empty parts with semicolons, spaced as the current language requires."""
+    separator = "\u202f; " if get_language() == "fr" else "; "
+    return separator.join(part for part in parts if part)
+
+
+def format_no_vote(reasons: Sequence[Reason]) -> str:
+    """Explain why a member cannot vote, e.g. « ne vote pas : cotisation 2026 impayée »."""
+    return _("does not vote: {reason}", reason=format_reasons(reasons))
+
+
+def format_convocation_gaps(gaps: Sequence[Reason]) -> str:
+    """List the information missing from a convocation, separated by semicolons."""
+    return format_reasons(gaps)
+
+
+def format_vote_count(votes: int) -> str:
+    """Format a number of votes, e.g. « 1 voix »."""
+    return ngettext("{count} vote", "{count} votes", votes)
+
+
+def format_meeting_time(held_on: date, starts: time) -> str:
+    """Format the date and start time of a meeting, e.g. « jeudi 17 juin 2027 à 18 h 30 »."""
+    return _("{day} at {hour}", day=format_long_date(held_on), hour=format_time(starts))
+
+
+def format_meeting_kind(kind: MeetingKind) -> str:
+    """Return the kind of a meeting in lower case, e.g. « assemblée générale ordinaire »."""
+    label = _(kind.label)
+    return label[:1].lower() + label[1:]
+
+
+def format_short_meeting_label(kind: MeetingKind, held_on: date) -> str:
+    """Name a meeting by its kind and date, e.g. « AG ordinaire du 17 juin 2027 »."""
+    return _("{meeting} of {date}", meeting=_(SHORT_MEETING[kind]), date=format_date(held_on))
+
+
+def format_deadline(on: date | None, at: time | None) -> str:
+    """Format a deadline, e.g. « le 15 juin 2027 à 12 h »; empty without a date."""
+    if on is None:
+        return ""
+    if at is None:
+        return pgettext("before", "{date}", date=format_date(on))
+    return pgettext("before", "{date} at {hour}", date=format_date(on), hour=format_time(at))
+
+
+def format_sending_title(limit: ConvocationDeadline) -> str:
+    """Format the convocation deadline as a headline, e.g. « Envoyer aujourd’hui au plus tard »."""
+    if limit.is_advised:
+        day = format_long_date(limit.last_on)
+        return _("Send without waiting") if limit.is_late else _("Advised: send by {date}", date=day)
+    if limit.is_late:
+        return _("Too late for the notice of the statutes")
+    if limit.days_left == 0:
+        return _("Send today at the latest")
+    if limit.days_left == 1:
+        return _("Send tomorrow at the latest")
+    return _("Send on {date} at the latest", date=format_long_date(limit.last_on))
+
+
+def format_notice_period(limit: ConvocationDeadline) -> str:
+    """Format the notice period of a convocation, e.g. « quinze jours francs » or « un mois »."""
+    if limit.months:
+        return ngettext("{count} month", "{count} months", limit.months, shown=spell_out_number(limit.months))
+    return format_day_count(limit.notice_days, is_clear=limit.is_clear and not limit.is_advised)
+
+
+def format_day_count(count: int, *, is_clear: bool = False) -> str:
+    """Spell out a number of days or clear days, e.g. « quinze jours francs »."""
+    if is_clear:
+        return ngettext("{count} clear day", "{count} clear days", count, shown=spell_out_number(count))
+    return ngettext("{count} day", "{count} days", count, shown=spell_out_number(count))
+
+
+def append_safety_day(days: str, is_cautious: bool) -> str:
+    """Append « and one day to be safe » to a period if the program adds a day to the statutes'."""
+    return _("{days} (and one day to be safe)", days=days) if is_cautious else days
+
+
+def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
+    """State the last date for sending convocations, with a warning if it has passed.
+
+    Example: « Quinze jours francs avant le 17 juin : dernier envoi le mardi 1er juin. »
+    """
+    required_notice = format_notice_period(limit)
+    if limit.is_advised:
+        return _("No notice is recorded: the law asks for a reasonable one, such as {days}.", days=required_notice)
+    text = _(
+        "{days} before {meeting_day}: last sending on {last_day}.",
+        days=capitalise_first(append_safety_day(required_notice, limit.is_cautious)),
+        meeting_day=_format_without_year(held_on),
+        last_day=_format_without_year(limit.last_on, with_weekday=True),
+    )
+    if not limit.is_late:
+        return text
+    actual_notice = ngettext("{count} day", "{count} days", limit.notice_given)
+    warning = (
+        _(
+            "Sent today, the notice is {given}: {article} asks for {asked}.",
+            given=actual_notice,
+            article=format_article(limit.article),
+            asked=required_notice,
+        )
+        if limit.article
+        else _(
+            "Sent today, the notice is {given}: the statutes ask for {asked}.",
+            given=actual_notice,
+            asked=required_notice,
+        )
+    )
+    return f"{text} {warning}"
+
+
+def explain_sending_deadline(limit: ConvocationDeadline, held_on: date) -> tuple[str, ...]:
+    """Explain step by step how the last date for sending convocations is computed (AG-8)."""
+    steps = [_("The meeting is on {date}.", date=format_long_date(held_on))]
+    if limit.is_advised:
+        steps.append(format_sending_deadline(limit, held_on))
+    if limit.months:
+        months = capitalise_first(format_notice_period(limit))
+        steps.append(_("{months} before it: {count} days.", months=months, count=limit.notice_days))
+    if limit.is_cautious:
+        days = format_day_count(limit.notice_days)
+        steps.append(_("To be safe, {days} without the day of sending and that of the meeting.", days=days))
+    elif limit.is_clear:
+        steps.append(
+            ngettext(
+                "One clear day lies between the sending and the meeting: neither of the two days counts.",
+                "{count} clear days lie between the sending and the meeting: neither of the two days counts.",
+                limit.notice_days,
+            )
+        )
+    else:
+        steps.append(
+            ngettext(
+                "One calendar day: the day of sending does not count, that of the meeting does.",
+                "{count} calendar days: the day of sending does not count, that of the meeting does.",
+                limit.notice_days,
+            )
+        )
+    steps.append(_("Counted backwards: {date}.", date=format_long_date(limit.raw_on)))
+    if limit.last_on != limit.raw_on:
+        steps.append(
+            _("This day is not worked: the last sending moves back to {date}.", date=format_long_date(limit.last_on))
+        )
+    return tuple(steps)
+
+
+def format_quorum_share(figures: QuorumFigures) -> str:
+    """Format the share required for the quorum, e.g. « un quart au moins »; empty without a quorum."""
+    if figures.fraction is None:
+        return ""
+    if figures.is_plus_one:
+        return _("half plus one")
+    fraction_label = format_fraction(figures.fraction)
+    return (
+        _("more than {fraction}", fraction=fraction_label)
+        if figures.is_strict
+        else _("at least {fraction}", fraction=fraction_label)
+    )
+
+
+def format_quorum_bounds(floor: int | None, cap: int | None) -> str:
+    """Format the bounds of a quorum as a suffix, e.g. « , entre 10 et 100 »; empty without bounds."""
+    if floor and cap:
+        return ", " + _("between {floor} and {cap}", floor=floor, cap=cap)
+    if floor:
+        return ", " + _("never fewer than {floor}", floor=floor)
+    return ", " + _("never more than {cap}", cap=cap) if cap else ""
+
+
+def format_quorum_summary(figures: QuorumFigures) -> str:
+    """Summarise the number of votes and the quorum that results from it.
+
+    Example: « 178 voix : 184 adhérents moins 6 sans droit de vote. Un quart au moins, soit 45 (art. 12). »
+    """
+    members = ngettext("{count} member", "{count} members", figures.member_count)
+    votes = format_vote_count(figures.vote_count)
+    if figures.without_vote_count:
+        base = _(
+            "{votes}: {members} less {count} without a vote.",
+            votes=capitalise_first(votes),
+            members=members,
+            count=figures.without_vote_count,
+        )
+    else:
+        base = _("{votes}: {members}.", votes=capitalise_first(votes), members=members)
+    if figures.threshold is None:
+        return base + " " + _("The recorded rules set no quorum.")
+    if figures.base != figures.vote_count:
+        base += " " + ngettext(
+            "The quorum is based on {count} member.", "The quorum is based on {count} members.", figures.base
+        )
+    share = capitalise_first(format_quorum_share(figures)) + format_quorum_bounds(figures.floor, figures.cap)
+    article = f"{NO_BREAK}({figures.article})" if figures.article else ""
+    need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)
+    return f"{base} {need}"
+
+
+_MAJORITY_BASES: Mapping[MajorityBase, str] = {
+    MajorityBase.EXPRESSED: N_("the votes cast"),
+    MajorityBase.BALLOTS: N_("the votes cast, blank and null ones included"),
+    MajorityBase.VOTERS: N_("all who take part, abstentions included"),
+    MajorityBase.PRESENT_AND_REPRESENTED: N_("the members present and represented"),
+    MajorityBase.PRESENT: N_("the members present"),
+    MajorityBase.ROLL: N_("all members with a vote"),
+    MajorityBase.CONSENT: N_("all who take part, with less than this share against"),
+}
+
+
+def format_majority(statutes: Statutes) -> str:
+    """Describe the required majority, e.g. « plus de la moitié des suffrages exprimés » (AG-24)."""
+    fraction, base = statutes.majority, _(_MAJORITY_BASES[statutes.majority_base])
+    if fraction is None or not statutes.specifies_majority:
+        return _("more votes for than against")
+    if fraction == 1:
+        return _("unanimity of {base}", base=base)
+    fraction_label = format_fraction(fraction)
+    share = (
+        _("more than {fraction}", fraction=fraction_label)
+        if statutes.majority_is_strict
+        else _("at least {fraction}", fraction=fraction_label)
+    )
+    return _("{share} of {base}", share=share, base=base)
+
+
+def format_majorities(statutes: Statutes, dissolving: Statutes | None) -> str:
+    """Describe the majority of an assembly, preceded by the majority for dissolution if it differs."""
+    if dissolving is None or format_majority(dissolving) == format_majority(statutes):
+        return format_majority(statutes)
+    article = dissolving.articles.get("majority")
+    return _(
+        "{own} to dissolve{article}; otherwise {usual}",
+        own=format_majority(dissolving),
+        usual=format_majority(statutes),
+        article=f"{NO_BREAK}({article})" if article else "",
+    )
+
+
+def format_second_meeting_delay(statutes: Statutes) -> str:
+    """Format the minimum delay between a failed quorum and the second meeting, if any (AG-11)."""
+    return (
+        format_day_count(statutes.second_gap_days, is_clear=statutes.specifies_clear_days)
+        if statutes.second_gap_days
+        else ""
+    )
+
+
+def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
+    """Explain step by step how the quorum is computed (AG-20, AG-21)."""
+    steps = [
+        ngettext("{count} member on the roll.", "{count} members on the roll.", figures.member_count),
+        ngettext("{count} of them without a vote.", "{count} of them without a vote.", figures.without_vote_count),
+        _("Base of the quorum: {base}.", base=figures.base),
+    ]
+    if figures.threshold is None or figures.fraction is None:
+        return (*steps, _("The recorded rules set no quorum."))
+    product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
+    share = compute_quorum_threshold(figures.base, figures.fraction, figures.is_strict)
+    rounded = _("the next whole number above") if figures.is_strict else _("rounded up")
+    steps.append(
+        _(
+            "{share}: {product}, {rounded}: {threshold}.",
+            share=capitalise_first(format_quorum_share(figures)),
+            product=product,
+            rounded=rounded,
+            threshold=share,
+        )
+    )
+    if share < figures.threshold:
+        steps.append(_("Raised to the minimum of the statutes: {threshold}.", threshold=figures.threshold))
+    elif share > figures.threshold:
+        steps.append(_("Lowered to the maximum of the statutes: {threshold}.", threshold=figures.threshold))
+    if figures.counts_represented:
+        steps.append(_("Members present and represented count."))
+    else:
+        steps.append(_("Only members present count."))
+    if figures.non_voter_ids:
+        steps.append(_("Members who are late with their dues count for the quorum, but do not vote."))
+    elif figures.base > figures.voter_count and not figures.counts_votes:
+        steps.append(_("Who has no vote stays in the base, and is not counted as present."))
+    return tuple(steps)
+
+
+def _format_without_year(day: date, *, with_weekday: bool = False) -> str:
+    text = format_long_date(day) if with_weekday else format_date(day)
+    return text.removesuffix(f" {day.year}")

@@ -1,0 +1,417 @@
+"""Run the user actions on one meeting: agenda, convocations, attachments, printing and closing."""
+
+from __future__ import annotations
+
+import mimetypes
+from collections.abc import Callable, Sequence
+from functools import cached_property, partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.routes import MeetingStep, SendConvocationRoute, YearReportRoute
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.core.text_normalization import name_key
+from secretariat.db.attachments import read_attachment_file
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.evoting.ui.dialog_launcher import open_evoting_dialog
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
+from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
+from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
+from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
+from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rows import ResolutionRow
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
+from secretariat.pdf.atomic_file_output import build_pdf_write_error
+from secretariat.ui.actions import act
+from secretariat.ui.open_external import open_file
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+
+if TYPE_CHECKING:
+    from secretariat.features.meetings.ui.page import MeetingsPage
+
+
+class MeetingAttachmentActions:
+    """Attach, open and remove the documents of the meeting shown, in the background."""
+
+    def __init__(self, page: MeetingsPage) -> None:
+        self._page, self._context, self._app = page, page.context, page.app
+
+    def remove_document(self, document: DocumentRow) -> None:
+        act(
+            self._context,
+            lambda _progress: self._app.meetings.remove_document(document.id, document.version),
+            owner=self._page,
+        )
+
+    def add(self) -> None:
+        """Ask for a file and attach it to the meeting."""
+        if (path := self._choose_file()) is not None:
+            self.attach_new(path)
+
+    def attach(self, document: DocumentRow) -> None:
+        """Ask for a file and attach it to an existing document of the meeting."""
+        if (path := self._choose_file()) is not None:
+            self._attach(path, document.title, document)
+
+    def _choose_file(self) -> Path | None:
+        return self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
+
+    def attach_new(self, path: Path) -> None:
+        """Attach a file to the expected document of the same name, or else as a new document."""
+        detail = self._page.view.detail
+        expected = (document for document in detail.documents if not document.digest) if detail is not None else ()
+        matching = next(
+            (document for document in expected if name_key(document.title) == name_key(path.stem.replace("_", " "))),
+            None,
+        )
+        self._attach(path, matching.title if matching else path.stem, matching)
+
+    def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
+        detail = self._page.view.detail
+        if detail is None:
+            return
+
+        def work(progress: Progress) -> Any:
+            media_type = mimetypes.guess_type(path.name)[0] or "application/octet-stream"
+            return self._app.meetings.save_document(
+                SaveDocument(
+                    meeting_id=detail.id,
+                    title=title,
+                    content=read_attachment_file(path, progress),
+                    file_name=path.name,
+                    media_type=media_type,
+                    document_id=document.id if document else None,
+                    version=document.version if document else None,
+                )
+            )
+
+        act(self._context, work, owner=self._page)
+
+    def open_document(self, document: DocumentRow) -> None:
+        """Open a temporary copy of an attached file in its default application."""
+
+        def work(_progress: Progress) -> Path:
+            folder = ensure_private_temp_folder("documents")
+            copy = register_temp_path(folder / safe_file_name(document.file_name or document.title))
+            content = self._app.meetings.document_content(document.digest or "")
+            try:
+                copy.write_bytes(content)
+            except OSError as error:
+                raise build_pdf_write_error(error, copy.name, folder=str(folder)) from error
+            return copy
+
+        act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
+
+
+class MeetingActions:
+    """Run the actions of the meetings page in the background and report them in the notice bar."""
+
+    def __init__(self, page: MeetingsPage) -> None:
+        self._page = page
+        self._context = page.context
+        self._app = page.app
+        self.print_actions = MeetingPrintActions(page.context, page)
+        self.files = MeetingAttachmentActions(page)
+        page.view.documents.add_requested.connect(self.files.add)
+        page.view.documents.attach_requested.connect(self.files.attach)
+        page.view.documents.open_requested.connect(self.files.open_document)
+        page.view.documents.remove_requested.connect(self.files.remove_document)
+        page.view.documents.dropped.connect(self.files.attach_new)
+        page.view.quorum.relations_requested.connect(self.show_voter_relations)
+        page.view.agenda.items.resolution_requested.connect(self.edit_resolution)
+        page.view.agenda.items.election_requested.connect(self.edit_election)
+        page.view.agenda.items.part_requested.connect(self.set_part)
+        page.view.agenda.items.report_requested.connect(self.open_report)
+        page.view.documents.report_requested.connect(self.open_report)
+
+    @cached_property
+    def resolution_editor(self) -> ResolutionEditor:
+        """Return the resolution editor shown beside the meeting, creating it on first use."""
+        editor = ResolutionEditor(self._context.drafts)
+        editor.recorded.connect(self._save_resolution)
+        editor.closed.connect(lambda: self._page.view.show_side(None))
+        return editor
+
+    @property
+    def _detail(self) -> MeetingDetail | None:
+        return self._page.view.detail
+
+    # Agenda
+
+    def move_item(self, item_id: int, position: int) -> None:
+        self._run_action(lambda: self._app.meetings.move_agenda_item(item_id, position))
+
+    def remove_item(self, item: AgendaRow) -> None:
+        self._run_action(lambda: self._app.meetings.remove_agenda_item(item.id, item.version))
+
+    def add_suggested_items(self, keys: tuple[str, ...]) -> None:
+        """Add to the agenda the given items left over from earlier meetings."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(
+                lambda: self._app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=detail.id, keys=keys))
+            )
+
+    def open_report(self) -> None:
+        """Go to the annual report presented at this meeting."""
+        self._context.go_to(YearReportRoute(meeting_id=self._detail.id if self._detail else None))
+
+    def set_part(self, item: AgendaRow, part: AssemblyPart) -> None:
+        """Move an agenda item to the ordinary or extraordinary part of a mixed assembly."""
+        detail = self._detail
+        if detail is not None:
+            command = SaveAgendaItem(
+                meeting_id=detail.id,
+                item_id=item.id,
+                version=item.version,
+                title=item.title,
+                details=item.details,
+                presenter=item.presenter,
+                ballot=item.ballot,
+                majority=item.majority,
+                part=part,
+            )
+            self._run_action(lambda: self._app.meetings.save_agenda_item(command))
+
+    def edit_resolution(self, item: AgendaRow) -> None:
+        """Open the editor for an agenda item's resolution in the right column."""
+        detail = self._detail
+        if detail is None:
+            return
+
+        def show(resolutions: tuple[ResolutionRow, ...]) -> None:
+            existing = next((resolution for resolution in resolutions if resolution.agenda_item_id == item.id), None)
+            self._page.view.show_side(self.resolution_editor)
+            self.resolution_editor.open_resolution(detail, item, existing)
+
+        act(self._context, lambda _p: self._app.voting.resolutions(detail.id), on_done=show, owner=self._page)
+
+    def edit_election(self, item: AgendaRow) -> None:
+        """Open the dialog for the seats and candidates of an agenda item's election."""
+        from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+
+        if self._detail is not None:
+            dialog = ElectionSetupDialog(self._context, self._page, self._detail, item)
+            dialog.open()
+
+    def _save_resolution(self, command: SaveResolution) -> None:
+        self.resolution_editor.execute_command(self._context, command, self._app.voting.save_resolution)
+
+    def _open_from_menu(self, document: DocumentRow, _checked: bool = False) -> None:
+        self.files.open_document(document)
+
+    # The meeting as a whole
+
+    def show_voter_relations(self) -> None:
+        """Open the confidential report on related voters for the assembly shown, or else for the next assembly."""
+        from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+
+        if (detail := self._detail) is not None and detail.kind in ASSEMBLIES:
+            RelatedVotersDialog(self._page, detail.id).open()
+        else:
+            self._call_with_next_assembly(lambda meeting_id: RelatedVotersDialog(self._page, meeting_id).open())
+
+    def _call_with_next_assembly(self, call: Callable[[int], object]) -> None:
+        app = self._app
+        act(self._context, lambda _p: app.meetings.find(app.next_assembly_reference()), owner=self._page, on_done=call)
+
+    def build_menu(self) -> QMenu:
+        """Build the menu of all actions available for the meeting shown."""
+        page, detail = self._page, self._detail
+        menu = PlainMenu(page)
+        if detail is None:
+            menu.addAction(_("New meeting"), page.new_record)
+            return menu
+        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        menu.addAction(_("Edit the meeting"), page.edit_record).setEnabled(not is_over)
+        menu.addAction(_("Electoral roll"), lambda: page.go_to_step(MeetingStep.ROLL))
+        if detail.kind in ASSEMBLIES:
+            menu.addAction(_("Ties between voters"), self.show_voter_relations)
+        menu.addAction(_("Register of convocations"), lambda: page.go_to_step(MeetingStep.REGISTER))
+        menu.addAction(_("Attendance"), lambda: page.go_to_step(MeetingStep.ATTEND))
+        if self.accepts_evoting():
+            menu.addAction(_("Online vote…"), lambda: self.open_evoting())
+        menu.addAction(_("Minutes"), lambda: page.go_to_step(MeetingStep.MINUTES))
+        menu.addAction(_("Decisions of the meeting"), lambda: page.go_to_step(MeetingStep.DECISIONS))
+        menu.addAction(_("Follow up a decision…"), lambda: page.go_to_step(MeetingStep.FOLLOW))
+        menu.addSeparator()
+        if detail.to_send_count:
+            menu.addAction(_("Note the sending of the convocations…"), lambda: page.go_to_step(MeetingStep.REGISTER))
+        elif detail.state is MeetingState.DRAFT:
+            menu.addAction(_("Record as convened"), self.record_convened)
+        elif detail.state is MeetingState.CONVENED and detail.issued_count:
+            menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
+        if not is_over and not awaits_closing(detail.state, detail.minutes_state):
+            held = menu.addAction(_("Record as held"), lambda: self.end_meeting(MeetingState.CLOSED))
+            failed = menu.addAction(
+                _("Record that the quorum failed"), lambda: self.end_meeting(MeetingState.QUORUM_FAILED)
+            )
+            for action in (held, failed):
+                action.setEnabled(detail.held_on <= detail.today)
+            menu.addAction(_("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED))
+        if detail.state is MeetingState.DRAFT:
+            menu.addAction(_("Remove the meeting"), self.remove_meeting)
+        menu.addSeparator()
+        menu.addAction(_("Planning to my calendar…"), self.export_calendar)
+        second = page.view.plan.second if page.view.plan is not None else None
+        if second is not None and second.meeting_id is None:
+            menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
+        return menu
+
+    def accepts_evoting(self) -> bool:
+        """Return whether online votes can be imported from a file for the meeting shown."""
+        detail = self._detail
+        is_held = detail is not None and detail.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        return detail is not None and is_held and bool(get_allowed_advance_channels(detail.statutes))
+
+    def open_nearest_evoting(self) -> None:
+        """Open the e-voting dialog for the meeting shown if it accepts online votes, else for the next assembly."""
+        if self.accepts_evoting():
+            self.open_evoting()
+        else:
+            self._call_with_next_assembly(
+                lambda meeting_id: open_evoting_dialog(self._page, self._context, meeting_id, prepares=True)
+            )
+
+    def open_evoting(self, files: Sequence[Path] = ()) -> None:
+        """Open the e-voting dialog for the meeting shown.
+
+        It starts on the voter export before the meeting date, and on the vote import from then on or if ``files`` are
+        given.
+        """
+        if (detail := self._detail) is not None:
+            prepares = not files and detail.held_on > detail.today
+            open_evoting_dialog(self._page, self._page.context, detail.id, files, prepares=prepares)
+
+    def open_menu(self, anchor: QWidget) -> None:
+        """Open the menu of meeting actions below ``anchor``."""
+        self.build_menu().popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
+
+    def open_documents_menu(self, anchor: QWidget) -> None:
+        """Open the menu of the meeting's printable and attached documents below ``anchor``."""
+        menu = PlainMenu(self._page)
+        menu.addAction(_("Convocations…"), self.compose_convocations)
+        menu.addAction(_("Attendance sheet…"), self.print_attendance)
+        menu.addAction(_("Minutes as PDF…"), self.print_minutes)
+        if self._detail is not None:
+            self.print_actions.populate_menu(menu, self._detail)
+        if self._detail is not None and any(document.digest for document in self._detail.documents):
+            menu.addSeparator()
+            for document in self._detail.documents:
+                if document.digest:
+                    menu.addAction(document.title).triggered.connect(partial(self._open_from_menu, document))
+        menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
+
+    def record_convened(self) -> None:
+        """Mark the meeting shown as convened."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.convene(detail.id, detail.version))
+
+    def end_meeting(self, state: MeetingState) -> None:
+        """End the meeting shown as held, cancelled or lacking a quorum, according to ``state``."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.end_meeting(detail.id, state, detail.version))
+
+    def remove_meeting(self) -> None:
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.remove_meeting(detail.id, detail.version))
+
+    def compose_corrected_convocation(self) -> None:
+        """Open the composer to send a corrected convocation to everybody already convened.
+
+        This is the only way to put an item added since on everybody's agenda (AG-10).
+        """
+        if self._detail is not None:
+            self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
+
+    def compose_convocations(self) -> None:
+        """Open the composer for the convocations of the meeting shown."""
+        if self._detail is not None:
+            self._context.go_to(SendConvocationRoute(self._detail.id))
+
+    def call_second_meeting(self) -> None:
+        """Open the dialog that schedules a second meeting after a failed quorum."""
+        from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+
+        detail, plan = self._detail, self._page.view.plan
+        if detail is None or plan is None or plan.second is None:
+            return
+        dialog = SecondMeetingDialog(self._context, self._page, detail, plan.second, self._page.show_new)
+        dialog.open()
+
+    def export_calendar(self) -> None:
+        """Export the meeting and its deadlines to an iCalendar file chosen by the user."""
+        detail = self._detail
+        if detail is None:
+            return
+        name = _("Planning") + f" {detail.reference}.ics"
+        target = self._context.ask_save(self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),))
+        if target is not None:
+            write_file(
+                self._context,
+                target,
+                lambda _progress: self._app.planning.export_calendar(target, [detail.id]),
+                title=_("Planning"),
+                format_message=lambda _count: _("“{name}” saved", name=target.name),
+                owner=self._page,
+            )
+
+    # Printing
+
+    def print_attendance(self) -> None:
+        """Open a print preview of the attendance sheet."""
+        detail = self._detail
+        if detail is None:
+            return
+        app = self._app
+
+        def work(target: Path, progress: Progress) -> None:
+            app.minutes.print_attendance_sheet(detail.id, target, progress)
+
+        name = _("Attendance sheet {reference}", reference=detail.reference)
+        preview_print(
+            self._context,
+            self._page,
+            work,
+            title=name,
+            file_name=f"{detail.today.isoformat()} {name}.pdf",
+            progress_title=_("Attendance sheet"),
+        )
+
+    def print_minutes(self) -> None:
+        """Save the minutes to a PDF file chosen by the user."""
+        detail = self._detail
+        if detail is None:
+            return
+        target = self._choose_pdf_path(_("Minutes {reference}", reference=detail.reference))
+        if target is not None:
+
+            def work(progress: Progress) -> Path:
+                self._app.minute_book.print_minutes(detail.id, target, progress)
+                return target
+
+            act(self._context, work, on_done=self._on_saved, owner=self._page, title=_("Minutes"))
+
+    def _choose_pdf_path(self, name: str) -> Path | None:
+        detail = self._detail
+        day = detail.today.isoformat() if detail is not None else ""
+        return self._context.ask_save(self._page, name, f"{day} {name}.pdf", get_pdf_file_types())
+
+    def _on_saved(self, target: Path) -> None:
+        notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
+
+    def _run_action(self, work: Callable[[], Any], on_refused: Callable[[UserError], Any] | None = None) -> None:
+        act(self._context, lambda _progress: work(), on_refused=on_refused, owner=self._page)

@@ -1,0 +1,312 @@
+"""Record who attended a meeting: one list of expected people, each marked with a single key press."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.text_normalization import is_name_prefix, search_key
+from secretariat.features.association.rules.signed_qr_codes import is_code_or_prefix, is_scanned_code
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
+from secretariat.features.meetings.rules import PRESENCE_LABELS, AttendanceStatus
+from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
+from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    button,
+    fill_layout,
+    label,
+    make_placeholder_edit,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+_PRESENCE_STYLES = {
+    AttendanceStatus.PRESENT: ("ok", "done"),
+    AttendanceStatus.REMOTE: ("info", "done"),
+    AttendanceStatus.REPRESENTED: ("plum", "part"),
+    AttendanceStatus.EXCUSED: ("neutral", "none"),
+    AttendanceStatus.ABSENT: ("neutral", "none"),
+}
+_PRESENCE_KEYS = {
+    Qt.Key.Key_P: AttendanceStatus.PRESENT,
+    Qt.Key.Key_D: AttendanceStatus.REMOTE,
+    Qt.Key.Key_R: AttendanceStatus.REPRESENTED,
+    Qt.Key.Key_E: AttendanceStatus.EXCUSED,
+    Qt.Key.Key_A: AttendanceStatus.ABSENT,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _AttendanceTableRow:
+    id: str
+    row: MeetingAttendanceRow
+    search_key: str
+
+
+def _format_presence(line: _AttendanceTableRow) -> str:
+    if line.row.presence is None:
+        return _("Not recorded")
+    text = _(PRESENCE_LABELS[line.row.presence])
+    if line.row.presence is AttendanceStatus.REPRESENTED:
+        return _("Represented by {name}", name=line.row.represented_by)
+    return text
+
+
+def _build_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda line: line.row.number,
+            width=76,
+            kind="muted",
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Person"),
+            text=lambda line: line.row.name,
+            kind="two_lines",
+            width=260,
+            stretch=2,
+            second=lambda line: line.row.organisation or line.row.title,
+            sort=lambda line: line.row.sort_key,
+        ),
+        TableColumn(
+            key="votes", title=lambda: _("Votes"), text=lambda line: str(line.row.votes), kind="number", width=72
+        ),
+        TableColumn(
+            key="presence",
+            title=lambda: _("Presence"),
+            text=_format_presence,
+            kind="pill",
+            width=280,
+            tone=lambda line: _PRESENCE_STYLES[line.row.presence][0] if line.row.presence else "neutral",
+            sign=lambda line: _PRESENCE_STYLES[line.row.presence][1] if line.row.presence else "wait",
+        ),
+    )
+
+
+class AttendanceView(MeetingSubview, ScanHandler):
+    """Show the attendance list of a meeting. The letter shortcuts work only while the table has the focus."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        self._context, self._app = context, context.opened
+        self._meeting_id = 0
+        super().__init__(_("Attendance"), parent=parent)
+        self._live = LiveQuery(self, context)
+        self.search = SearchField(_("Type three letters, then Enter…"), widths=(120, 248))
+        set_accepts_scans(self.search)
+        self.chips = ChipBar()
+        for key, text in (
+            ("all", pgettext("attendance", "Expected")),
+            ("there", _("Attending")),
+            ("missing", _("Not recorded yet")),
+        ):
+            self.chips.add_state(key, text)
+        self.model = RowTableModel(_build_columns())
+        self.table = _AttendanceTable(self.model)
+        card = wrap_in_card(self.table)
+        self.holder = make_placeholder_edit(_("Name of the holder"), width=180)
+        marks = FlowLayout(spacing=6)
+        marks.addWidget(label(_("Mark the chosen lines:"), "small"))
+        for letter, presence in _PRESENCE_KEYS.items():
+            mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
+            marks.addWidget(wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4)))
+            if presence is AttendanceStatus.REPRESENTED:
+                marks.addWidget(self.holder)
+        self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
+        marks.addWidget(self.clear_button)
+        self.guest = make_placeholder_edit(_("Guest or unexpected person"), width=248)
+        guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
+        tools = row((self.search, 9), 8, self.chips, None)
+        fill_layout(self.body, tools, (card, 1), marks, guest)
+        self.search.searched.connect(self.model.set_search)
+        self.search.list_focus_requested.connect(self._leave_search)
+        self.chips.chosen.connect(self._filter)
+        self._spelling = TypedNameDetector(self._is_name_or_code_prefix, self)
+        self._spelling.spelled.connect(self._start_search)
+        self.table.typed.connect(self._on_letter_typed)
+        self.guest.returnPressed.connect(self._add_guest)
+
+    def open_meeting(self, detail: MeetingDetail) -> None:
+        """Show the attendance of a meeting."""
+        if detail.id != self._meeting_id:
+            self.holder.clear()
+            self.guest.clear()
+        self._meeting_id = detail.id
+        self.header.set_texts(_("Attendance"), detail.title)
+        self._live.set_query(lambda app: app.meetings.attendance(detail.id), self._show_attendance)
+
+    def mark_selected(self, presence: AttendanceStatus) -> None:
+        """Record the given presence for the selected rows, then move to the next row."""
+        chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
+        rows = [line.row for line in chosen]
+        holder = self.holder.text().strip()
+        if not rows:
+            self._context.notify(_("Choose at least one line first."), kind="refused")
+            return
+        if presence is AttendanceStatus.REPRESENTED and not holder:
+            self._context.notify(_("Type the name of the holder of the proxy first."), kind="refused")
+            self.holder.setFocus()
+            return
+        meeting_id, service = self._meeting_id, self._app.meetings
+        expected = [row.party_id for row in rows if row.party_id is not None]
+        guests = [row for row in rows if row.party_id is None]
+        represented_by = holder if presence is AttendanceStatus.REPRESENTED else ""
+
+        def work(_progress: object) -> None:
+            if expected:
+                command = RecordPresence(
+                    meeting_id=meeting_id, presence=presence, party_id=expected[0], represented_by=represented_by
+                )
+                service.record_presences(expected, command)
+            for guest in guests:
+                service.record_presence(
+                    RecordPresence(
+                        meeting_id=meeting_id,
+                        presence=presence,
+                        name=guest.name,
+                        attendance_id=guest.attendance_id,
+                        represented_by=represented_by,
+                    )
+                )
+
+        act(self._context, work, owner=self)
+        self.table.step(1)
+
+    def _clear_attendance(self) -> None:
+        """Remove the selected guest, or put the selected member back to « Not recorded »."""
+        lines = self.table.selected_rows()
+        attendance_id = lines[0].row.attendance_id if len(lines) == 1 else None
+        if attendance_id is None:
+            self._context.notify(_("Select one person whose attendance is recorded."), kind="refused")
+            return
+        act(self._context, lambda _progress: self._app.meetings.remove_presence(attendance_id), owner=self)
+
+    def _on_letter_typed(self, letter: str, presence: AttendanceStatus | None) -> None:
+        """Mark the row for the keys P, D, R, E and A, unless the letter begins a name or a scanned card code."""
+        if self._spelling.detect_word(letter, is_key=presence is not None, is_roll_call=True) or presence is None:
+            return
+        if presence is AttendanceStatus.REPRESENTED and not self.holder.text().strip():
+            self._spelling.defer_shortcut(letter, partial(self.mark_selected, presence))
+        else:
+            undo, line = make_undo_checkpoint(self._context, self), self.table.currentIndex().row()
+
+            def undo_mark() -> None:
+                undo()
+                self.table.selectRow(line)
+
+            self._spelling.record_shortcut(letter, undo_mark)
+            self.mark_selected(presence)
+
+    def _is_name_or_code_prefix(self, text: str) -> bool:
+        names = (f"{line.row.name} {line.row.organisation}" for line in self.model.rows)
+        return is_code_or_prefix(text) or any(is_name_prefix(text, name) for name in names)
+
+    def _start_search(self, text: str) -> None:
+        self.search.take_focus()
+        self.search.insert(text)
+
+    def _add_guest(self) -> None:
+        name = self.guest.text().strip()
+        if name:
+            command = RecordPresence(meeting_id=self._meeting_id, presence=AttendanceStatus.PRESENT, name=name)
+            act(self._context, lambda _p: self._app.meetings.record_presence(command), owner=self)
+            self.guest.clear()
+
+    def _show_attendance(self, rows: Any) -> None:
+        lines = [
+            _AttendanceTableRow(
+                id=attendee.key,
+                row=attendee,
+                search_key=search_key(attendee.number, attendee.name, attendee.organisation),
+            )
+            for attendee in rows
+        ]
+        attending_count = sum(
+            attendee.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+            for attendee in rows
+        )
+        missing = sum(attendee.presence is None for attendee in rows)
+        self.chips.set_counts({"all": len(rows), "there": attending_count, "missing": missing})
+        self.model.replace(lines)
+        votes = sum(
+            attendee.votes
+            for attendee in rows
+            if attendee.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+        )
+        title = self.header.subtitle.text().split(" · ")[0]
+        votes_text = ngettext("{count} vote", "{count} votes", votes)
+        self.header.subtitle.setText(f"{title} · {votes_text}")
+
+    def _filter(self, key: str) -> None:
+        attending = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+        tests = {
+            "there": lambda line: line.row.presence in attending,
+            "missing": lambda line: line.row.presence is None,
+        }
+        self.model.set_filter("presence", tests.get(key))
+
+    def _leave_search(self) -> None:
+        """Check in the card holder if the search text is a scanned code, else focus the matching rows."""
+        text = self.search.text()
+        if is_scanned_code(text):
+            self.search.clear()  # ready at once for the next card
+            self.handle_scan(text)
+        else:
+            self._focus_table()
+
+    def handle_scan(self, code: str) -> bool:
+        """Check in the holder of a scanned card."""
+        meeting_id = self._meeting_id
+
+        def check_in(_progress: object) -> None:
+            party_id, bearer = self._app.live_meeting.find_card_holder(meeting_id, code)
+            self._app.meetings.record_presence(
+                RecordPresence(
+                    meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_id, organisation=bearer
+                )
+            )
+
+        act(self._context, check_in, owner=self)
+        return True
+
+    def _focus_table(self) -> None:
+        self.table.setFocus()
+        visible_rows = self.model.shown_rows()
+        if self.table.current_row() is None and visible_rows:
+            self.table.select_id(visible_rows[0].id)
+
+
+class _AttendanceTable(RowTableView):
+    """Emit ``typed(letter, presence or None)`` on a letter key instead of jumping to a row."""
+
+    typed = Signal(str, object)
+
+    def __init__(self, model: RowTableModel) -> None:
+        super().__init__(model, row_height=46, name=_("Attendance"))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            self.typed.emit(event.text(), None if event.modifiers() else _PRESENCE_KEYS.get(Qt.Key(event.key())))
+        else:
+            super().keyPressEvent(event)

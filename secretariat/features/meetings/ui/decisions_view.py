@@ -1,0 +1,371 @@
+"""Track the decisions of one meeting or of all meetings until they are done, late ones first (CA-7)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QPoint
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QMenu, QStackedWidget, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.routes import MeetingRoute
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.decisions.rows import DecisionRow
+from secretariat.features.meetings.decisions.rules import DecisionState
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.ui.decision_follow_up_forms import DecisionEditor, EndDecision, OutcomeEditor
+from secretariat.features.meetings.ui.decisions_data_and_columns import (
+    LoadedDecisions,
+    build_carry_over_menu,
+    build_decision_columns,
+    build_decision_search_key,
+    load_decisions,
+)
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.list_export import build_exportable_list, preview_list_print
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import button, fill_layout, make_stack, row, with_accessible_name
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+OPEN, LATE, ALL = "open", "late", "all"
+_SIDE_WIDTH = 420
+_ROOMY, _WIDE, _LARGE = 700, 900, 1180
+
+
+class DecisionsView(MeetingSubview):
+    """List decisions with filters by state, committee, meeting and text. Editors open on the right."""
+
+    pending_decision_id: int | None = None
+    """Id of a decision found by a search, to select as soon as it is listed."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        self._context, self._app = context, context.opened
+        self._loaded: LoadedDecisions | None = None
+        self._meeting: tuple[int, str] | None = None
+        self._after_load: Callable[[], None] | None = None
+        self.carry_over_button = button(_("On the next agenda…"), icon="calendar", on=self._show_carry_over_menu)
+        self.add = button(_("New decision"), "primary", icon="plus", on=self.new_decision)
+        self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
+        super().__init__(_("Decisions"), self.carry_over_button, self.print_button, self.add, parent=parent)
+        self._live = LiveQuery(self, context)
+        self._build_list()
+        self.editor, self.outcome = DecisionEditor(context.drafts), OutcomeEditor(context.drafts)
+        self._side = QStackedWidget()
+        for editor in (self.editor, self.outcome):
+            self._side.addWidget(editor)
+            editor.closed.connect(self._close_side)
+        self._side_card = wrap_in_card(self._side)
+        self._side_card.hide()
+        self.start = button(_("Begin"), icon="play", on=self._start)
+        self.done = button(_("Done…"), icon="check", on=lambda: self._open_outcome_editor(is_done=True))
+        self.drop = button(_("Drop…"), icon="x", on=lambda: self._open_outcome_editor(is_done=False))
+        self.reopen = button(_("Take up again"), icon="undo", on=self._reopen)
+        self._action_bar = Panel("window", margins=(0,), spacing=0)
+        self._action_bar.add(row(self.start, self.done, self.drop, self.reopen, None))
+        fill_layout(self.body, self._filters, (row((self._list, 1), self._side_card, spacing=16), 1), self._action_bar)
+        self._connect_signals()
+        self._update_buttons(None)
+
+    def _build_list(self) -> None:
+        self.chips = ChipBar()
+        self.chips.add_state(OPEN, pgettext("decisions", "Open"), 0, checked=True)
+        self.chips.add_state(LATE, _("Late"), 0)
+        self.chips.add_state(ALL, pgettext("decisions", "All"), 0)
+        self.meeting_chip = self.chips.add_field("meeting", _("Meeting"))
+        self.committee_filter = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=190)
+        self.search = SearchField(_("Decision, person…"), widths=(190, 216))
+        self.model = RowTableModel(build_decision_columns(), search=build_decision_search_key)
+        self.table = RowTableView(self.model, row_height=46, name=_("Decisions"))
+        self.empty = EmptyState("checkcircle", _("No decision here"), "")
+        self._stack = make_stack(self.table, make_centred_panel(self.empty))
+        self._list = wrap_in_card(self._stack)
+        self._filters = Panel("window", margins=(0,), spacing=8)
+        self._filters.add(row(self.chips, None), row(self.committee_filter, self.search, None))
+        self.chips.chosen.connect(lambda _key: self._apply_filters())
+        self.meeting_chip.removed.connect(lambda: self.show_meeting(None))
+        self.meeting_chip.clicked.connect(lambda: self.show_meeting(None))
+        self.committee_filter.currentIndexChanged.connect(lambda _index: self._apply_filters())
+        self.search.connect_table(self.table)
+        self.table.current_changed.connect(self._update_buttons)
+
+    def _connect_signals(self) -> None:
+        self.table.activated_row.connect(self._open_editor)
+        self.table.edit_requested.connect(self._open_editor)
+        self.table.remove_requested.connect(self._remove)
+        self.table.menu_requested.connect(self._show_context_menu)
+        self.editor.meeting_chosen.connect(self._load_resolutions)
+        self.editor.recorded.connect(self._save)
+        self.outcome.recorded.connect(self._save_outcome)
+
+    # Called by the page
+
+    def show_meeting(self, detail: MeetingDetail | None) -> None:
+        """Show the decisions of one meeting, or of all meetings if ``detail`` is None."""
+        self._meeting = (detail.id, detail.reference) if detail is not None else None
+        if detail is not None:
+            self.committee_filter.set_value(None)
+            self.chips.chip(ALL).setChecked(True)
+        self.load()
+
+    def load(self) -> None:
+        """Reload the decisions in the background."""
+        self._live.set_query(load_decisions, self._on_loaded)
+
+    def show_late(self) -> None:
+        """Show the late decisions of all meetings."""
+        self.chips.chip(LATE).setChecked(True)
+        self.show_meeting(None)
+
+    def print_list(self) -> None:
+        """Open a print preview of the listed decisions."""
+        preview_list_print(self._context, self, build_exportable_list(self.table))
+
+    def new_decision(self) -> None:
+        """Open the editor for a new decision of the meeting shown, or else of the last meeting held."""
+        self._open_editor(None)
+
+    def start_follow_up(self, detail: MeetingDetail) -> None:
+        """Show the decisions of a meeting, then open the editor for a new one to follow up a resolution."""
+        self._after_load = self.new_decision
+        self.show_meeting(detail)
+
+    def close_editor(self) -> bool:
+        """Close the side editor, keeping its draft. Return False if none is open."""
+        if self._side_card.isHidden():
+            return False
+        editor = self._side.currentWidget()
+        assert isinstance(editor, RecordEditor)
+        editor.close_keeping()
+        return True
+
+    # Display
+
+    def _on_loaded(self, loaded: LoadedDecisions) -> None:
+        self._loaded = loaded
+        chosen = self.committee_filter.value()
+        self.committee_filter.blockSignals(True)
+        self.committee_filter.set_options(
+            [(None, _("All bodies")), *((body.id, body.name) for body in loaded.committees)]
+        )
+        self.committee_filter.set_value(chosen)
+        self.committee_filter.blockSignals(False)
+        self._apply_filters()
+        if self.pending_decision_id is not None and self.table.select_id(self.pending_decision_id):
+            self.pending_decision_id = None
+        callback, self._after_load = self._after_load, None
+        if callback is not None:
+            callback()
+
+    def _apply_filters(self) -> None:
+        if self._loaded is None:
+            return
+        body_id = self.committee_filter.value()
+        meeting_id = self._meeting[0] if self._meeting is not None else None
+        decisions = [
+            decision
+            for decision in self._loaded.decisions
+            if body_id in (None, decision.body_id) and meeting_id in (None, decision.meeting_id)
+        ]
+        rows_by_filter = {
+            OPEN: [decision for decision in decisions if decision.is_open],
+            LATE: [decision for decision in decisions if decision.is_late],
+            ALL: decisions,
+        }
+        self.chips.set_counts({key: len(rows) for key, rows in rows_by_filter.items()})
+        self.meeting_chip.set_value(self._meeting[1] if self._meeting is not None else "")
+        self.chips.show_field("meeting", self._meeting is not None)
+        rows = rows_by_filter[self.chips.current()]
+        self.model.replace(rows)
+        if rows and self.table.current_row() is None:
+            self.table.select_id(rows[0].id)
+        self.table.setAccessibleName(self._format_list_title())
+        self._stack.setCurrentIndex(0 if rows else 1)
+        self._lay_out()
+        self.print_button.setEnabled(bool(rows))
+        if not rows:
+            self._update_empty_state()
+        late = len(rows_by_filter[LATE])
+        self.header.set_texts(
+            _("Decisions"),
+            ngettext("{count} decision is late", "{count} decisions are late", late) if late else _("None is late"),
+        )
+        self._update_buttons(self.table.current_row())
+
+    def _update_empty_state(self) -> None:
+        assert self._loaded is not None
+        if self._loaded.decisions and (self.chips.current() != ALL or self._meeting or self.committee_filter.value()):
+            self.empty.set_texts(_("No decision here"), _("Change the filter to see the others."))
+        else:
+            self.empty.set_texts(
+                _("No decision yet"), _("Write down what was decided: who carries it out, and until when.")
+            )
+        self.empty.set_actions([button(_("New decision"), on=self.new_decision)])
+
+    def _format_list_title(self) -> str:
+        """Format the title of the printed list, e.g. « Décisions en retard — Conseil d’administration »."""
+        titles = {OPEN: _("Open decisions"), LATE: _("Late decisions"), ALL: _("Decisions")}
+        scope = (
+            self._meeting[1]
+            if self._meeting
+            else self.committee_filter.currentText()
+            if self.committee_filter.value()
+            else ""
+        )
+        return " — ".join(filter(None, (titles[self.chips.current()], scope)))
+
+    # Action buttons
+
+    def _update_buttons(self, decision: DecisionRow | None) -> None:
+        """Enable the buttons for the state changes that the current decision allows."""
+        state = decision.state if decision is not None else None
+        is_open = decision is not None and decision.is_open
+        self.start.setEnabled(state is DecisionState.TO_DO)
+        self.done.setEnabled(is_open)
+        self.drop.setEnabled(is_open)
+        self.reopen.setEnabled(decision is not None and not is_open)
+
+    # Editing
+
+    def _open_editor(self, decision: DecisionRow | None) -> None:
+        loaded = self._loaded
+        if loaded is None:
+            return
+        if not loaded.meetings:
+            self._context.notify(_("Create the meeting first: a decision belongs to one."), kind="refused")
+            return
+        last_held_id = next((meeting.id for meeting in loaded.meetings if meeting.held_on <= loaded.today), None)
+        self._open_side(self.editor)
+        self.editor.open_decision(
+            decision,
+            meetings=loaded.meetings,
+            committees=loaded.committees,
+            people=loaded.people,
+            meeting_id=self._meeting[0] if self._meeting is not None else last_held_id,
+            today=loaded.today,
+        )
+
+    def _load_resolutions(self, meeting_id: int) -> None:
+        act(
+            self._context,
+            lambda _p: self._app.voting.resolutions(meeting_id),
+            on_done=lambda rows: self._on_resolutions_loaded(meeting_id, rows),
+            owner=self,
+        )
+
+    def _on_resolutions_loaded(self, meeting_id: int, rows: Any) -> None:
+        if self.editor.meeting.value() == meeting_id:
+            self.editor.set_resolutions(rows)
+
+    def _save(self, command: SaveDecision) -> None:
+        self.editor.execute_command(self._context, command, self._app.decisions.save_decision)
+
+    def _save_outcome(self, end: EndDecision) -> None:
+        decision, service = end.decision, self._app.decisions
+        step = service.close if end.is_done else service.drop
+        self.outcome.execute_command(
+            self._context, end, lambda _end: step(decision.id, end.outcome, end.on, decision.version)
+        )
+
+    # State changes
+
+    def _start(self) -> None:
+        decision = self.table.select_action_row()
+        if decision is not None:
+            self._run_action(partial(self._app.decisions.start, decision.id, decision.version))
+
+    def _open_outcome_editor(self, *, is_done: bool) -> None:
+        decision = self.table.select_action_row()
+        if decision is not None and self._loaded is not None:
+            self._open_side(self.outcome)
+            self.outcome.open_outcome(decision, is_done=is_done, today=self._loaded.today)
+
+    def _reopen(self) -> None:
+        decision = self.table.select_action_row()
+        if decision is not None:
+            self._run_action(partial(self._app.decisions.reopen, decision.id, decision.version))
+
+    def _remove(self, rows: Sequence[DecisionRow]) -> None:
+        for decision in rows:
+            self._run_action(partial(self._app.decisions.remove, decision.id, decision.version))
+
+    def _show_context_menu(self, position: QPoint, rows: Sequence[DecisionRow]) -> None:
+        if not rows:
+            return
+        decision = rows[0]
+        menu = PlainMenu(self)
+        menu.addAction(_("Edit"), lambda: self._open_editor(decision))
+        for action_button in (self.start, self.done, self.drop, self.reopen):
+            menu.addAction(action_button.text(), action_button.click).setEnabled(action_button.isEnabled())
+        menu.addSeparator()
+        menu.addAction(_("Show the meeting"), lambda: self._context.go_to(MeetingRoute(decision.meeting_id)))
+        menu.addAction(_("Remove (typed by mistake)"), lambda: self._remove(rows))
+        menu.popup(position)
+
+    def _run_action(self, work: Callable[[], Any], on_refused: Callable[[UserError], Any] | None = None) -> None:
+        act(self._context, lambda _progress: work(), on_refused=on_refused, owner=self)
+
+    # Carrying decisions over to the next agenda
+
+    def _show_carry_over_menu(self) -> None:
+        menu = self.build_next_agenda_menu()
+        if menu is None:
+            self._context.notify(
+                _("No meeting to come has open decisions of its body to follow up: create the meeting first."),
+                kind="refused",
+            )
+            return
+        menu.popup(self.carry_over_button.mapToGlobal(self.carry_over_button.rect().bottomLeft()))
+
+    def build_next_agenda_menu(self) -> QMenu | None:
+        """Build a menu of the upcoming meetings whose agenda can take over their committee's open decisions.
+
+        Return None if there is no such meeting.
+        """
+        return (
+            build_carry_over_menu(self, self._loaded, self.committee_filter.value(), self._carry_over)
+            if self._loaded
+            else None
+        )
+
+    def _carry_over(self, meeting_id: int) -> None:
+        self._run_action(partial(self._app.decisions.add_follow_up_item, meeting_id))
+
+    # Layout
+
+    def _open_side(self, editor: RecordEditor) -> None:
+        self._side.setCurrentWidget(editor)
+        self._side_card.show()
+        self._lay_out()
+
+    def _close_side(self) -> None:
+        self._side_card.hide()
+        self._lay_out()
+        self.table.setFocus()
+
+    def _lay_out(self) -> None:
+        """Place the editor beside the list, or in place of it if the view is too narrow for both."""
+        is_wide, has_side = self.width() >= _WIDE, not self._side_card.isHidden()
+        for part in (self._list, self._filters):
+            part.setVisible(is_wide or not has_side)
+        self._action_bar.setVisible((is_wide or not has_side) and self._stack.currentIndex() == 0)
+        self._side_card.setMinimumWidth(_SIDE_WIDTH if is_wide else 0)
+        self._side_card.setMaximumWidth(_SIDE_WIDTH if is_wide else 16_777_215)
+        list_width = self.width() - (_SIDE_WIDTH if has_side else 0)
+        for key, min_width in (("body", _WIDE), ("horizon", _LARGE), ("reference", _ROOMY)):
+            self.table.column_layout.set_shown(key, list_width >= min_width)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._lay_out()

@@ -1,0 +1,376 @@
+"""Show the cards around a meeting's agenda: documents, statute checks and deadlines."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QDragEnterEvent, QDropEvent
+from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_weekday
+from secretariat.features.meetings.planning.rows import MeetingPlan
+from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.text import (
+    explain_deadline,
+    format_deadline_name,
+    format_deadline_rule,
+    format_deadline_status,
+    format_late_warning,
+)
+from secretariat.features.meetings.rows import DocumentRow, MeetingDetail
+from secretariat.features.meetings.rules import DocumentState, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.text import (
+    explain_sending_deadline,
+    format_reasons,
+    format_sending_deadline,
+    format_sending_title,
+)
+from secretariat.features.meetings.ui.labels_and_status_pills import (
+    format_sending_progress,
+    format_to_convene_count,
+    format_truncated_names,
+)
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    set_layout_spacing,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import CardPanel, SectionTitle
+
+
+class DocumentsCard(CardPanel):
+    """List the attached and expected documents of a meeting, and accept dropped files."""
+
+    add_requested = Signal()
+    announce_requested = Signal()
+    attach_requested = Signal(object)
+    open_requested = Signal(object)
+    report_requested = Signal()
+    rename_requested = Signal(object)
+    remove_requested = Signal(object)
+    dropped = Signal(object)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
+        self.setAcceptDrops(True)
+        self.add(
+            SectionTitle(
+                _("Documents to attach"), link=_("Add"), on_link=self.add_requested.emit, icon="plus", role="sub"
+            )
+        )
+        self._holder = QWidget()
+        self._grid = QGridLayout(self._holder)
+        set_layout_spacing(self._grid, spacing=2)
+        self._grid.setHorizontalSpacing(32)
+        self._documents: tuple[DocumentRow, ...] = ()
+        self._is_narrow = False
+        self.empty = label(_("None. Add a document, or drop a file here."), "small", wrap=True)
+        self.announce = button(_("Announce a document to come"), "link", compact=True, on=self.announce_requested.emit)
+        self.add(self._holder, self.empty, row(self.announce, None))
+
+    def show_documents(self, documents: tuple[DocumentRow, ...]) -> None:
+        """Show the documents in two columns filled top to bottom, or in one column if the card is narrow."""
+        self._documents = documents
+        self._lay_out()
+
+    def set_narrow(self, is_narrow: bool) -> None:
+        """Switch between the one-column (narrow) and two-column layouts."""
+        if is_narrow != self._is_narrow:
+            self._is_narrow = is_narrow
+            self._lay_out()
+
+    def _lay_out(self) -> None:
+        documents = self._documents
+        clear_layout(self._grid)
+        half = len(documents) if self._is_narrow else (len(documents) + 1) // 2
+        for index, document in enumerate(documents):
+            self._grid.addWidget(self._build_document_row(document), index % half, index // half)
+        self._grid.setColumnStretch(0, 1)
+        self._grid.setColumnStretch(1, 0 if self._is_narrow else 1)
+        self._holder.setVisible(bool(documents))
+        self.empty.setVisible(not documents)
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        """Accept a drag that carries files or URLs."""
+        if event.mimeData().hasUrls():
+            event.acceptProposedAction()
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        """Emit `dropped` with the path of each local file."""
+        for url in event.mimeData().urls():
+            if url.isLocalFile():
+                self.dropped.emit(Path(url.toLocalFile()))
+
+    def _build_document_row(self, document: DocumentRow) -> QWidget:
+        is_attached = document.state is DocumentState.ATTACHED
+        name = button(document.title, "quiet", icon="file", compact=True)
+        name.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
+        name.clicked.connect(lambda _checked=False: self._show_menu(name, document))
+        name.setAccessibleDescription(_("Attached") if is_attached else _("Expected"))
+        pill = (
+            Pill(_("Attached"), "ok", "done", small=True)
+            if is_attached
+            else Pill(_("Expected"), "warn", "part", small=True)
+        )
+        return wrap_layout(row(name, None, pill, spacing=4))
+
+    def _show_menu(self, anchor: QPushButton, document: DocumentRow) -> None:
+        menu = PlainMenu(self)
+        if document.digest:
+            menu.addAction(_("Open"), lambda: self.open_requested.emit(document))
+        if guess_subject(document.title) is AgendaSubject.ACTIVITY:
+            menu.addAction(_("Open the year’s report"), self.report_requested.emit)
+        menu.addAction(
+            _("Replace the file…") if document.digest else _("Attach a file…"),
+            lambda: self.attach_requested.emit(document),
+        )
+        menu.addAction(_("Rename"), lambda: self.rename_requested.emit(document))
+        menu.addAction(_("Remove"), lambda: self.remove_requested.emit(document))
+        menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
+
+
+class StatuteChecksCard(CardPanel):
+    """Show whether a meeting meets each rule of the statutes, and on demand how its notice period is computed."""
+
+    statutes_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 10, 16, 12), spacing=8, parent=parent)
+        self.heading = SectionTitle(
+            _("Rules of the statutes"), link=_("Show the computation"), on_link=self.toggle_computation, role="sub"
+        )
+        self._holder = QWidget()
+        self._lines = column()
+        self._holder.setLayout(self._lines)
+        self.steps = label("", "small", wrap=True)
+        self.steps.hide()
+        self.statutes = button(_("Your statutes…"), "link", compact=True, on=self.statutes_requested.emit)
+        self.add(self.heading, self._holder, self.steps, row(self.statutes, None))
+
+    def toggle_computation(self) -> None:
+        """Show or hide the steps that compute the convocation deadline."""
+        self.steps.setVisible(self.steps.isHidden())
+        if self.heading.link is not None:
+            self.heading.link.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
+
+    def show_detail(self, meeting: MeetingDetail, plan: MeetingPlan | None = None) -> None:
+        """Show the statute checks of a meeting. ``plan`` adds the gaps in the agenda of an upcoming one."""
+        clear_layout(self._lines)
+        for picture, token, title, detail in _evaluate_rules(meeting, plan):
+            self._lines.addWidget(_build_check_row(picture, token, title, detail))
+        steps = explain_sending_deadline(meeting.sending, meeting.held_on)
+        self.steps.setText("\n".join(f"{number}. {step}" for number, step in enumerate(steps, start=1)))
+
+
+def _build_check_row(picture: str, token: str, title: str, detail: str) -> QWidget:
+    title_label = label(title, "medium", tone="bad" if token == "bad" else "", wrap=True)
+    texts = column(title_label, spacing=0)
+    if detail:
+        texts.addWidget(label(detail, "small", wrap=True))
+    return wrap_layout(row((ThemedIcon(picture, token, 16), Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
+
+
+def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tuple[str, str, str, str]]:
+    """Return ``(icon, tone, title, explanation)`` for each rule that applies to the meeting."""
+    checks: list[tuple[str, str, str, str]] = []
+    sending = detail.sending
+    if detail.sending_progress is not None:
+        explanation = (
+            _("The meeting is convened once all of them have left.") if detail.state is MeetingState.DRAFT else ""
+        )
+        checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
+    if (detail.state is MeetingState.DRAFT or detail.to_send_count) and detail.held_on >= detail.today:
+        tone = "bad" if sending.days_left <= 0 else "warn" if sending.days_left <= 3 else "ok"
+        picture = "checkcircle" if tone == "ok" else "alert"
+        checks.append((picture, tone, format_sending_title(sending), format_sending_deadline(sending, detail.held_on)))
+    elif detail.convened_on is not None:
+        is_late = (detail.last_sent_on or detail.convened_on) > sending.last_on and not sending.is_advised
+        title = _("Convened after the last day") if is_late else _("Convened in time")
+        checks.append(
+            (
+                "alert" if is_late else "checkcircle",
+                "warn" if is_late else "ok",
+                title,
+                format_sending_deadline(replace(sending, days_left=0), detail.held_on) if not is_late else "",
+            )  # the convocations were sent in time
+        )
+    elif detail.state is not MeetingState.CANCELLED:
+        checks.append(
+            (
+                "alert",
+                "bad",
+                _("No convocation was sent"),
+                format_sending_deadline(replace(sending, days_left=0), detail.held_on),
+            )
+        )
+    if detail.unconvened:
+        checks.append(
+            (
+                "alert",
+                "warn",
+                format_to_convene_count(len(detail.unconvened)),
+                format_truncated_names(detail.unconvened),
+            )
+        )
+    agenda_warnings = _build_agenda_warnings(plan) if plan is not None else []
+    checks += agenda_warnings
+    if detail.agenda and not agenda_warnings:
+        count = ngettext("{count} item.", "{count} items.", len(detail.agenda))
+        checks.append(("checkcircle", "ok", _("Agenda complete"), count))
+    if detail.convened_by:
+        article = detail.statutes.articles.get("convening_organ", "")
+        checks.append(("checkcircle", "ok", _("Convened by {who}", who=detail.convened_by), article))
+    if detail.video_link and not detail.statutes.remote_allowed:
+        reason = _("Who is connected does not count for the quorum, unless your statutes say so.")
+        checks.append(("alert", "warn", _("Video is not provided for by the recorded rules"), reason))
+    if detail.latest_on is not None and detail.held_on > detail.latest_on:
+        checks.append(
+            ("alert", "warn", _("The statutes want it held by {date}", date=format_date(detail.latest_on)), "")
+        )
+    if detail.gaps:
+        checks.append(
+            ("alert", "warn", _("Convocation to complete"), _("Missing: {what}.", what=format_reasons(detail.gaps)))
+        )
+    expected = [document.title for document in detail.documents if document.state is DocumentState.EXPECTED]
+    if expected:
+        title = ngettext("{count} document expected", "{count} documents expected", len(expected))
+        checks.append(("clock", "warn", title, ", ".join(expected)))
+    return [*checks, *_evaluate_added_items(detail)]
+
+
+def _build_agenda_warnings(plan: MeetingPlan) -> list[tuple[str, str, str, str]]:
+    """Return warnings for elections without seats or candidates and for resolutions without a text."""
+    checks = []
+    if plan.to_elect:
+        checks.append(("alert", "warn", _("Seats and candidates to enter"), format_truncated_names(plan.to_elect)))
+    if plan.to_write:
+        count = len(plan.to_write)
+        title = ngettext("{count} resolution without its text", "{count} resolutions without their text", count)
+        checks.append(("alert", "warn", title, format_truncated_names(plan.to_write)))
+    return checks
+
+
+def _evaluate_added_items(detail: MeetingDetail) -> list[tuple[str, str, str, str]]:
+    """Report agenda items added after the convocations as unannounced, announced late or in time (AG-10)."""
+    last = format_date(detail.sending.adding_until)
+    checks = []
+    unannounced = [item.title for item in detail.agenda if item.is_late and item.announced_on is None]
+    if unannounced:
+        text = _("It cannot be voted: {items}.", items=", ".join(unannounced))
+        if detail.state is MeetingState.CONVENED and detail.today <= detail.sending.adding_until:
+            remedy = _("A corrected convocation sent to everybody until {date} puts it on the agenda.", date=last)
+            text = f"{text} {remedy}"
+        checks.append(("alert", "warn", _("Added after the convocations"), text))
+    for day in sorted({item.announced_on for item in detail.agenda if item.announced_on is not None}):
+        titles = ", ".join(item.title for item in detail.agenda if item.announced_on == day)
+        if day > detail.sending.adding_until:
+            title = _("Corrected convocation of {date}, too late", date=format_date(day))
+            text = _("It had to leave by {last}. It cannot be voted: {items}.", last=last, items=titles)
+            checks.append(("alert", "warn", title, text))
+        else:
+            title = _("Announced by the corrected convocation of {date}", date=format_date(day))
+            checks.append(("checkcircle", "ok", title, titles))
+    return checks
+
+
+_DEADLINE_STYLES = {
+    DeadlineStatus.DONE: ("checkcircle", "ok"),
+    DeadlineStatus.LATE: ("alert", "bad"),
+    DeadlineStatus.TODAY: ("alert", "warn"),
+    DeadlineStatus.COMING: ("clock", "text2"),
+    DeadlineStatus.CLOSED: ("checkcircle", "text2"),
+}
+_SOON_DAYS = 3
+
+
+class MeetingDeadlinesCard(CardPanel):
+    """List the deadlines before a meeting, one per row, with a link to export them to a calendar."""
+
+    calendar_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
+        self.add(
+            SectionTitle(
+                _("Backwards planning"),
+                link=_("To my calendar"),
+                on_link=self.calendar_requested.emit,
+                icon="calendar",
+                role="sub",
+            )
+        )
+        self._holder = QWidget()
+        self._grid = QGridLayout(self._holder)
+        set_layout_spacing(self._grid, spacing=6)
+        self._grid.setHorizontalSpacing(12)
+        self._grid.setColumnStretch(1, 1)
+        self.add(self._holder)
+
+    def show_plan(self, plan: MeetingPlan | None) -> None:
+        """Show the deadlines of a meeting plan, or hide the card if ``plan`` is None."""
+        clear_layout(self._grid)
+        self.setVisible(plan is not None)
+        if plan is None:
+            return
+        for index, deadline in enumerate(plan.deadlines):
+            picture, tone = _get_deadline_style(deadline)
+            top = Qt.AlignmentFlag.AlignTop
+            self._grid.addWidget(ThemedIcon(picture, tone, 16), index, 0, top)
+            self._grid.addWidget(_build_description_cell(deadline, plan), index, 1, top)
+            self._grid.addWidget(_build_date_cell(deadline), index, 2, top)
+
+
+def _get_deadline_style(deadline: MeetingDeadline) -> tuple[str, str]:
+    picture, tone = _DEADLINE_STYLES[deadline.status]
+    if deadline.is_advisory and deadline.status is DeadlineStatus.LATE:
+        return "clock", "text2"
+    if deadline.status is DeadlineStatus.COMING and deadline.days_left <= _SOON_DAYS:
+        return "clock", "warn"
+    return ("alert", "warn") if deadline.status is DeadlineStatus.DONE and deadline.breaks_rule else (picture, tone)
+
+
+def _build_description_cell(deadline: MeetingDeadline, plan: MeetingPlan) -> QWidget:
+    is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
+    texts = column(label(format_deadline_name(deadline), "medium", tone="bad" if is_bad else "", wrap=True), spacing=0)
+    count = _format_count(deadline, plan)
+    explanation, warning = (
+        " · ".join(filter(None, (format_deadline_rule(deadline, plan.held_on), count))),
+        format_late_warning(deadline),
+    )
+    if explanation:
+        texts.addWidget(label(explanation, "small", wrap=True))
+    if warning:
+        texts.addWidget(label(warning, "small", tone="bad" if is_bad else "", wrap=True))
+    holder = wrap_layout(texts)
+    holder.setToolTip("\n".join(explain_deadline(deadline, plan.held_on)))
+    return holder
+
+
+def _format_count(deadline: MeetingDeadline, plan: MeetingPlan) -> str:
+    if deadline.step is PlanningStep.CANDIDACIES and plan.candidate_count:
+        return ngettext("{count} candidate", "{count} candidates", plan.candidate_count)
+    if deadline.step is PlanningStep.PROXIES and plan.proxy_count:
+        return ngettext("{count} proxy", "{count} proxies", plan.proxy_count)
+    return ""
+
+
+def _build_date_cell(deadline: MeetingDeadline) -> QWidget:
+    day = label(
+        _("{weekday} {date}", weekday=format_weekday(deadline.on)[:3] + ".", date=format_date(deadline.on)), "medium"
+    )
+    is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
+    status_label = label(format_deadline_status(deadline), "small", tone="bad" if is_bad else "")
+    for widget in (day, status_label):
+        widget.setAlignment(Qt.AlignmentFlag.AlignRight)
+    return wrap_layout(row(column(day, status_label, spacing=0)))

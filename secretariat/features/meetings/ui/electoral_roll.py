@@ -1,0 +1,185 @@
+"""Show the electoral roll of a meeting, with the reasons for having no vote. It is a forecast until frozen."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_long_date, format_time
+from secretariat.core.text_normalization import search_key
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.rows import MeetingDetail, RollDetail
+from secretariat.features.meetings.rules import ENDED_MEETING_STATES, RollEntry
+from secretariat.features.meetings.text import format_no_vote, format_quorum_summary, format_reasons
+from secretariat.features.meetings.ui import labels_and_status_pills
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.list_export import build_exportable_list, export_list_to_file
+from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+# Below this width the college column is hidden, to leave space for names and voting rights.
+_NARROW = 760
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _RollTableRow:
+    id: int
+    entry: RollEntry
+    search_key: str
+
+
+# One cell on screen, but two columns in exports so that a spreadsheet can sum the votes.
+_EXPORTED_VOTE_COLUMNS = (
+    TableColumn(key="votes", title=lambda: _("Votes"), text=lambda line: "", value=lambda line: line.entry.votes),
+    TableColumn(key="reason", title=lambda: _("Reason"), text=lambda line: format_reasons(line.entry.reasons)),
+)
+
+
+def _build_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda line: line.entry.number,
+            width=64,
+            kind="muted",
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Member"),
+            text=lambda line: line.entry.name,
+            width=220,
+            min_width=120,
+            stretch=2,
+            kind="strong",
+            sort=lambda line: line.entry.sort_key,
+        ),
+        TableColumn(
+            key="representative",
+            title=lambda: _("Representative"),
+            text=lambda line: line.entry.representative,
+            width=160,
+            min_width=92,
+            stretch=1,
+        ),
+        TableColumn(
+            key="college",
+            title=lambda: _("College"),
+            text=lambda line: line.entry.college,
+            width=120,
+            max_width=160,
+            stretch=1,
+        ),
+        TableColumn(
+            key="vote",
+            title=lambda: _("Right to vote"),
+            text=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).text,
+            width=300,
+            min_width=236,
+            max_width=300,
+            stretch=1,
+            kind="pill",
+            tone=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).tone,
+            sign=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).sign,
+            sort=lambda line: (line.entry.may_vote, line.entry.votes),
+            written=_EXPORTED_VOTE_COLUMNS,
+            tip=lambda line: "" if line.entry.may_vote else format_no_vote(line.entry.reasons),
+        ),
+    )
+
+
+class ElectoralRollView(MeetingSubview):
+    """Show the electoral roll with its filters. « Arrêter la liste » freezes the roll."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        self._context, self._app = context, context.opened
+        self._detail: MeetingDetail | None = None
+        self._is_narrow = False
+        self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
+        self.newcomers = button(
+            _("New members"), icon="plus", on=self._add_newcomers, tip=_("Add who joined since the roll was frozen")
+        )
+        self.export_button = button(_("Export"), icon="download", on=self.export)
+        super().__init__(_("Electoral roll"), self.export_button, self.newcomers, self.freeze, parent=parent)
+        self.pill = Pill()
+        self.header.beside.insertWidget(1, self.pill)
+        self.search = SearchField(_("Member, number, reason…"), widths=(120, 248))
+        self.chips = ChipBar()
+        self.chips.add_state("all", pgettext("roll", "All"), checked=True)
+        self.chips.add_state("voting", _("May vote"))
+        self.chips.add_state("silent", _("Without a vote"))
+        self.model = RowTableModel(_build_columns())
+        self.table = RowTableView(self.model, row_height=36, name=_("Electoral roll"))
+        self.figures = label("", "small", wrap=True)
+        card = wrap_in_card(self.table)
+        tools = row((self.search, 9), 8, self.chips, None)
+        fill_layout(self.body, tools, (card, 1), self.figures)
+        self.search.connect_table(self.table)
+        self.chips.chosen.connect(self._filter)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the college column when the view is narrow."""
+        super().resizeEvent(event)
+        is_narrow = self.width() < theme.current().px(_NARROW)
+        if is_narrow != self._is_narrow:
+            self._is_narrow = is_narrow
+            self.table.column_layout.set_shown("college", not is_narrow)
+
+    def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
+        """Show the electoral roll of a meeting."""
+        self._detail = detail
+        day = format_long_date(roll.reference_on)
+        if roll.frozen_at is not None:
+            frozen_at = self._context.to_local_time(roll.frozen_at)
+            self.pill.set_state(_("Frozen"), "ok", "done")
+            subtitle = _("{title} · drawn up for {day}", title=detail.title, day=day)
+            subtitle += " · " + _(
+                "frozen on {date} at {hour}",
+                date=format_long_date(frozen_at.date()),
+                hour=format_time(frozen_at.time()),
+            )
+        else:
+            self.pill.set_state(_("Forecast"), "info", "wait")
+            subtitle = _("{title} · as it would be on {day}", title=detail.title, day=day)
+        self.header.set_texts(_("Electoral roll"), subtitle)
+        self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
+        is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES
+        self.newcomers.setVisible(roll.frozen_at is not None and is_coming)
+        voting = sum(entry.may_vote for entry in roll.entries)
+        self.chips.set_counts({"all": len(roll.entries), "voting": voting, "silent": len(roll.entries) - voting})
+        self.model.replace([_build_row(entry) for entry in roll.entries])
+        self.figures.setText(format_quorum_summary(roll.quorum))
+
+    def export(self) -> None:
+        """Export the visible rows of the roll to a table file."""
+        export_list_to_file(self._context, self, build_exportable_list(self.table))
+
+    def _freeze(self) -> None:
+        detail = self._detail
+        if detail is not None:
+            act(self._context, lambda _p: self._app.meetings.freeze_roll(detail.id), owner=self)
+
+    def _add_newcomers(self) -> None:
+        detail = self._detail
+        if detail is not None:
+            act(self._context, lambda _p: self._app.live_meeting.add_newcomers(detail.id), owner=self)
+
+    def _filter(self, key: str) -> None:
+        wanted = {"voting": True, "silent": False}.get(key)
+        self.model.set_filter("vote", None if wanted is None else lambda line: line.entry.may_vote is wanted)
+
+
+def _build_row(entry: RollEntry) -> _RollTableRow:
+    key = search_key(entry.number, entry.name, entry.representative, entry.college, format_reasons(entry.reasons))
+    return _RollTableRow(id=entry.membership_id or entry.party_id, entry=entry, search_key=key)

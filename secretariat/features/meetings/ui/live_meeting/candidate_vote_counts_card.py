@@ -1,0 +1,298 @@
+"""Show the candidates of an election with fields for their votes, or their yes and no counts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QLabel, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.features.meetings.text import format_reasons, join_clauses
+from secretariat.features.meetings.ui.live_meeting.data_loader import ElectionRoundPreview
+from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
+from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, keeps_seat
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.members.rules import Gender
+from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    clear_layout,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.layout_containers import CardPanel
+
+_FIELD_WIDTH, _BAR_WIDTH, _SHORT_BAR_WIDTH, _RESULT_WIDTH, _WITHDRAW_WIDTH = 60, 120, 56, 140, 28
+
+
+class _CandidateLine(QWidget):
+    """Show one candidate or list below a separator."""
+
+    def __init__(self, name: str, detail: str, warning: str, *, is_approved: bool) -> None:
+        super().__init__()
+        self.rule, self.state = divider_line(), Pill(small=True)
+        yes = _("Yes to {name}", name=name) if is_approved else _("Votes of {name}", name=name)
+        self.fields = [VoteCountField(yes, _FIELD_WIDTH)]
+        self.bars = [StackBar(thickness=6, sentence=yes)]
+        if is_approved:
+            self.fields.append(VoteCountField(no := _("No to {name}", name=name), _FIELD_WIDTH))
+            self.bars.append(StackBar(thickness=6, sentence=no))
+        labels = [label(name, "medium", wrap=True), *([label(detail, "small", wrap=True)] if detail else [])]
+        labels += [label(warning, "small", tone="warn", wrap=True)] if warning else []
+        for field, placeholder in zip(self.fields, (_("Yes"), _("No")) if is_approved else (), strict=False):
+            field.setPlaceholderText(placeholder)  # the headings scroll away
+        self.bars_box = wrap_layout(column(None, *self.bars, None, spacing=3))
+        result = _with_width(wrap_layout(row(self.state, None, spacing=0)), _RESULT_WIDTH)
+        self.end = row(spacing=0)
+        inside = row(
+            (column(*labels, spacing=0), 1),
+            *self.fields,
+            self.bars_box,
+            result,
+            _with_width(wrap_layout(self.end), _WITHDRAW_WIDTH),
+            margins=(20, 4, 8, 4),
+        )
+        self.setLayout(column(self.rule, inside, spacing=0))
+
+
+def _with_width(widget: QWidget, width: int) -> QWidget:
+    widget.setFixedWidth(theme.current().px(width))
+    return widget
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _CandidateScores:
+    """The votes of the latest round by candidate id; ``no`` is empty unless the election is by approval."""
+
+    yes: dict[int, int]
+    no: dict[int, int]
+    winner_ids: set[int]
+    """Candidates who are elected, or would be if the round were closed now."""
+    tied_ids: tuple[int, ...]
+    are_fields_filled: bool
+    is_round_closed: bool
+    has_preview: bool
+
+
+def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, str, str] | None:
+    """Return the status (text, tone, sign) of a candidate who is or would be elected, else ``None``."""
+    is_woman, is_elected = candidate.gender is Gender.WOMAN, candidate.elected_in is not None
+    if is_elected and not keeps_seat(candidate):
+        return _("Declines the seat"), "neutral", ""
+    if scores.no and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
+        return pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done"
+    if is_elected:
+        text = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
+        return text.format(number=candidate.elected_in), "ok", "done"
+    if candidate.id in scores.winner_ids:
+        return _("She would be elected") if is_woman else _("Would be elected"), "info", "part"
+    return None
+
+
+class CandidateVoteCountsCard(CardPanel):
+    """Show one line per candidate or list, rebuilt when the candidates change."""
+
+    typed = Signal(str)
+    moved = Signal(object, int)
+    withdraw_requested = Signal(int)
+    reordered = Signal()
+
+    def __init__(self) -> None:
+        super().__init__(margins=(1, 6, 1, 2), spacing=0)
+        self.lines: dict[int, _CandidateLine] = {}
+        self.order: list[int] = []
+        self._layout_key: tuple[object, ...] = ()
+        self._bar_boxes: list[QWidget] = []
+        self._is_compact = self.is_sorted = False
+        self._rows = column(spacing=0)
+        self.add(self._rows)
+
+    @property
+    def fields(self) -> dict[int, VoteCountField]:
+        """Return the votes (or yes) field of each candidate by id, in ballot order."""
+        return {id_: candidate_line.fields[0] for id_, candidate_line in self.lines.items()}
+
+    @property
+    def against_fields(self) -> dict[int, VoteCountField]:
+        """Return the « no » field of each candidate by id; empty except in an approval election."""
+        return {id_: field for id_, candidate_line in self.lines.items() for field in candidate_line.fields[1:]}
+
+    @property
+    def boxes(self) -> list[VoteCountField]:
+        """Return the enabled count fields from top to bottom."""
+        return [field for id_ in self.order for field in self.lines[id_].fields if field.isEnabled()]
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Shorten the bars for a small window."""
+        self._is_compact = is_compact
+        for bar_box in self._bar_boxes:
+            _with_width(bar_box, _SHORT_BAR_WIDTH if is_compact else _BAR_WIDTH)
+
+    def show_candidates(self, election: ElectionRow, round_: RoundRow | None) -> bool:
+        """Show the candidates of an election and return whether the fields were rebuilt."""
+        is_list, is_fixed = election.kind is ElectionKind.LIST, election.is_closed or round_ is not None
+        listed = [
+            candidate
+            for candidate in election.candidates
+            if candidate.withdrawn_at is None or candidate.elected_in is not None
+        ]
+        if is_list:
+            listed = _find_list_leaders(listed)
+        withdrawable_ids = (
+            [] if is_fixed or is_list else [candidate.id for candidate in listed if candidate.withdrawn_at is None]
+        )
+        identities = [(candidate.id, candidate.name, candidate.warnings) for candidate in listed]
+        layout_key = (election.id, election.kind, identities, withdrawable_ids, round_ and round_.id)
+        if is_new := layout_key != self._layout_key:
+            self._layout_key = layout_key
+            self._build(election, listed, withdrawable_ids)
+        for candidate in listed:
+            for field in self.lines[candidate.id].fields:
+                field.setEnabled(round_ is None or candidate.elected_in is None)
+        return is_new
+
+    def show_result(self, election: ElectionRow, preview: ElectionRoundPreview | None, expressed: int) -> None:
+        """Show each candidate's actual or projected result; sort an approval election once fully counted."""
+        scores = self._collect_scores(election, preview.outcome if preview is not None else None)
+        is_sorted = self._sort_by_approval(scores)
+        self.is_sorted = is_sorted and scores.has_preview
+        for candidate in election.candidates:
+            if (widget := self.lines.get(candidate.id)) is None:
+                continue
+            for bar, field, token in zip(widget.bars, widget.fields, ("ok_fill", "bad_fill"), strict=False):
+                bar.set_parts([BarPart(value=field.number, token=token)], total=max(expressed, field.number, 1))
+            # A stronger line separates the winners from the others.
+            set_prop(widget.rule, strong=is_sorted and 0 < len(scores.winner_ids) == self.order.index(candidate.id))
+            status = _describe_winner(candidate, scores)
+            if status is None:
+                status = self._describe_unelected(candidate.id, scores, election.seats, is_sorted=is_sorted)
+            widget.state.set_state(*status)
+
+    def _collect_scores(self, election: ElectionRow, outcome: RoundOutcome | None) -> _CandidateScores:
+        """Combine the typed votes, the online votes and the previewed outcome of the latest round."""
+        last_round = election.round_rows[-1] if election.round_rows else None
+        figures = last_round.figures if last_round is not None else None
+        tied_ids = figures.level if figures is not None else ()
+        if outcome is not None and outcome.tie is not None:
+            tied_ids = outcome.tie.contender_ids
+        elected_ids = {candidate.id for candidate in election.candidates if keeps_seat(candidate)}
+        yes = {id_: field.number for id_, field in self.fields.items()}
+        no = {id_: field.number for id_, field in self.against_fields.items()}
+        if last_round is not None and figures is None:  # in an open round, the fields hold only the votes of the room
+            yes = {id_: votes + last_round.online.votes.get(id_, 0) for id_, votes in yes.items()}
+            no = {id_: votes + last_round.online.against.get(id_, 0) for id_, votes in no.items()}
+        return _CandidateScores(
+            yes=yes,
+            no=no,
+            winner_ids=elected_ids | set(outcome.elected if outcome else ()),
+            tied_ids=tied_ids,
+            are_fields_filled=all(field.text() for field in self.boxes),
+            is_round_closed=figures is not None,
+            has_preview=outcome is not None,
+        )
+
+    def _sort_by_approval(self, scores: _CandidateScores) -> bool:
+        """Sort a fully counted approval election; return whether it is one, and its winners now come first."""
+        yes, no, winner_ids = scores.yes, scores.no, scores.winner_ids
+        if not no or not (scores.is_round_closed or scores.are_fields_filled):
+            return False
+        if scores.is_round_closed or scores.has_preview:
+            self._reorder(sorted(self.lines, key=lambda id_: (id_ not in winner_ids, yes[id_] <= no[id_], -yes[id_])))
+        return set(self.order[: len(winner_ids)]) == winner_ids
+
+    def _describe_unelected(
+        self, candidate_id: int, scores: _CandidateScores, seats: int, *, is_sorted: bool
+    ) -> tuple[str, str, str]:
+        """Return the status (text, tone, sign) that explains why a candidate has no seat; the text may be empty."""
+        if candidate_id in scores.tied_ids:
+            return _("As many votes"), "warn", "act"
+        is_counted = all(field.text() for field in self.lines[candidate_id].fields)
+        if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
+            yes, no = scores.yes[candidate_id], scores.no[candidate_id]
+            if yes <= no:
+                return _("More no") if yes < no else _("As many no"), "bad", "none"
+            if is_sorted:
+                rank = self.order.index(candidate_id) + 1
+                text = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", seats, rank=rank)
+                return text, "neutral", "none"
+        return "", "neutral", ""
+
+    def _reorder(self, order: list[int]) -> None:
+        if order != self.order:
+            self.order = order
+            for id_ in order:
+                self._rows.removeWidget(self.lines[id_])
+                self._rows.addWidget(self.lines[id_])
+            self.reordered.emit()
+
+    def _build(self, election: ElectionRow, listed: Sequence[CandidateRow], withdrawable_ids: Sequence[int]) -> None:
+        clear_layout(self._rows)
+        is_approved, is_list = election.kind is ElectionKind.APPROVAL, election.kind is ElectionKind.LIST
+        heads = [_build_heading(text) for text in ((_("Yes"), _("No")) if is_approved else (_("Votes"),))]
+        self._bar_boxes = [QWidget()]
+        result = _with_width(label(_("Result"), "small"), _RESULT_WIDTH + _WITHDRAW_WIDTH + 8)
+        first = label(_("Lists") if is_list else _("Candidates"), "small")
+        self._rows.addWidget(wrap_layout(row((first, 1), *heads, *self._bar_boxes, result, margins=(20, 2, 8, 6))))
+        self.lines = {}
+        for candidate in listed:
+            names = ", ".join(
+                other.name for other in election.active_candidates if other.list_name == candidate.list_name
+            )
+            texts = (candidate.list_name, names) if is_list else (candidate.name, candidate.organisation)
+            warning = format_reasons(candidate.warnings)
+            if is_list:
+                warned = (
+                    member
+                    for member in election.active_candidates
+                    if member.list_name == candidate.list_name and member.warnings
+                )
+                warning = join_clauses([f"{member.name}, {format_reasons(member.warnings)}" for member in warned])
+            candidate_line = self.lines[candidate.id] = _CandidateLine(*texts, warning, is_approved=is_approved)
+            for field in candidate_line.fields:
+                field.textEdited.connect(self.typed)
+                field.moved.connect(self.moved)
+            if candidate.id in withdrawable_ids:
+                candidate_line.end.addWidget(self._build_withdraw_button(candidate))
+            self._bar_boxes.append(candidate_line.bars_box)
+            self._rows.addWidget(candidate_line)
+        self.order = list(self.lines)
+        if not listed:
+            self._rows.addWidget(wrap_layout(row(label(_("Nobody stands yet."), "muted"), margins=(20, 4, 8, 8))))
+        self.set_compact(self._is_compact)
+        show_added_widgets(self._rows)
+
+    def _build_withdraw_button(self, candidate: CandidateRow) -> QWidget:
+        is_elected = candidate.elected_in is not None
+        tooltip = _("{name} declines the seat") if is_elected else _("Withdraw {name}")
+        return icon_button(
+            "x",
+            tooltip.format(name=candidate.name),
+            on=lambda: self.withdraw_requested.emit(candidate.id),
+            compact=True,
+        )
+
+
+def _build_heading(text: str) -> QLabel:
+    heading = label(text, "small")
+    heading.setFixedWidth(_FIELD_WIDTH)
+    heading.setAlignment(Qt.AlignmentFlag.AlignRight)
+    return heading
+
+
+def _find_list_leaders(candidates: list[CandidateRow]) -> list[CandidateRow]:
+    """Return the first candidate of each list, who carries the list's votes."""
+    leaders: dict[str, CandidateRow] = {}
+    for candidate in sorted(candidates, key=lambda candidate: (candidate.list_name, candidate.position, candidate.id)):
+        leaders.setdefault(candidate.list_name, candidate)
+    return list(leaders.values())

@@ -1,0 +1,196 @@
+"""Show the header bar of the live meeting window and its strip of keyboard hints."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+
+from PySide6.QtCore import QSize, QTimer, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QFrame, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_time
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    shortcut_hint,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+
+HEIGHT = 56
+TICK_MS = 5_000
+GAP = 12
+
+
+class LiveMeetingHeader(QFrame):
+    """Show the title, state and clock of the meeting, with its main buttons."""
+
+    leave_requested = Signal()
+    screen_requested = Signal()
+    pause_requested = Signal()
+    close_requested = Signal()
+    agenda_requested = Signal()
+    officers_requested = Signal()
+
+    def __init__(self, association: str, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "surface")
+        self._association = association
+        self._live: LiveMeetingState | None = None
+        self.leave = button(_("Leave the sitting"), "quiet", icon="back", on=self.leave_requested.emit, tip=_("Escape"))
+        self.title = ElidedLabel("", "strong")
+        self.venue = ElidedLabel("", "small")
+        self.pill = Pill()
+        self.clock = label("", "sub")
+        self.agenda = icon_button("list", _("Agenda"), on=self.agenda_requested.emit, kind="secondary", key="F4")
+        self.projector_button = button(_("Screen of the room"), icon="video", on=self.screen_requested.emit)
+        self.pause = button(_("Suspend"), icon="pause", on=self.pause_requested.emit)
+        self.end = button(_("Close the sitting"), icon="check", on=self.close_requested.emit)
+        self.end.setToolTip(shortcut_hint(_("Close the sitting"), "F9"))
+        self.officers = icon_button("people", _("Officers of the sitting"), on=self.officers_requested.emit)
+        separator = divider_line(vertical=True)
+        separator.setFixedHeight(24)
+        bar = row(
+            self.leave,
+            separator,
+            (column(self.title, self.venue, spacing=0), 1),
+            self.pill,
+            ThemedIcon("clock", "text2", 16),
+            self.clock,
+            self.officers,
+            self.agenda,
+            self.projector_button,
+            self.pause,
+            self.end,
+            spacing=10,
+            margins=(12, 0, 16, 0),
+        )
+        holder = QWidget()
+        holder.setFixedHeight(HEIGHT)
+        holder.setLayout(bar)
+        self.setLayout(column(holder, divider_line(), spacing=0))
+        self._tick = QTimer(self)
+        self._tick.setInterval(TICK_MS)
+        self._tick.timeout.connect(self._on_tick)
+        self._now: Callable[[], datetime] | None = None
+
+    def show_live(self, live: LiveMeetingState, now: datetime) -> None:
+        """Show the title, venue and state of the meeting, and start the clock."""
+        self._live = live
+        detail = live.detail
+        venue = ", ".join(part for part in (detail.meeting.room, detail.meeting.city) if part)
+        if detail.meeting.video_link:
+            venue = _("{place} and video link", place=venue) if venue else _("By video link")
+        self.venue.setText(" · ".join(part for part in (self._association, venue) if part))
+        if detail.closed_at is not None:
+            text = (
+                _("Closed without a quorum at {time}")
+                if detail.meeting.state is MeetingState.QUORUM_FAILED
+                else _("Closed at {time}")
+            )
+            self.pill.set_state(text.format(time=live.format_time(detail.closed_at)), "neutral", "done")
+        elif live.is_paused:
+            since = next(pause.from_at for pause in detail.pauses if pause.to_at is None)
+            self.pill.set_state(_("Suspended since {time}", time=live.format_time(since)), "warn", "part")
+        elif detail.opened_at is not None:
+            self.pill.set_state(_("Sitting opened at {time}", time=live.format_time(detail.opened_at)), "ok", "done")
+        else:
+            self.pill.set_state(_("Check-in"), "info", "part")
+        for control in (self.pause, self.end, self.officers):
+            control.setVisible(live.is_open)
+        self._update_layout()
+        self.set_time(now)
+        self._tick.start()
+
+    def set_association(self, name: str) -> None:
+        """Set the association name shown below the title."""
+        self._association = name
+
+    def set_time(self, now: datetime) -> None:
+        """Show a time on the clock, in the meeting's time zone."""
+        if self._live is not None:
+            self.clock.setText(format_time(now.astimezone(self._live.zone).time()))
+
+    def set_clock(self, now: Callable[[], datetime]) -> None:
+        """Set the function that provides the current time."""
+        self._now = now
+
+    def _on_tick(self) -> None:
+        if self._now is not None:
+            self.set_time(self._now())
+
+    def set_narrow(self, is_narrow: bool) -> None:
+        """Shorten the title and hide the button labels on a narrow window."""
+        self._is_narrow = is_narrow
+        self._update_layout()
+
+    _is_narrow = False
+
+    def _update_layout(self) -> None:
+        if self._live is not None:
+            meeting = self._live.detail.meeting
+            self.title.setText(format_short_title(meeting) if self._is_narrow else meeting.title)
+        self.agenda.setVisible(self._is_narrow)
+        self.leave.setText("" if self._is_narrow else _("Leave the sitting"))
+        self.leave.setAccessibleName(_("Leave the sitting"))
+        self.projector_button.setText("" if self._is_narrow else _("Screen of the room"))
+        self.projector_button.setAccessibleName(_("Screen of the room"))
+        self.projector_button.setToolTip(_("Screen of the room"))
+        self.venue.setVisible(not self._is_narrow)
+        pause_text = _("Resume") if self._live is not None and self._live.is_paused else _("Suspend")
+        self.pause.setText("" if self._is_narrow else pause_text)
+        self.pause.setAccessibleName(pause_text)
+        self.pause.setToolTip(shortcut_hint(pause_text, "F8"))
+
+
+class KeyHintsStrip(QWidget):
+    """Show the available keyboard shortcuts below the centre pane."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("is_needed", True)
+        self._row = row(spacing=GAP)
+        self._row.setContentsMargins(0, 0, 0, 0)
+        self._pairs: list[QWidget] = []
+        self.setLayout(self._row)
+
+    def show_keys(self, keys: tuple[tuple[str, str], ...]) -> None:
+        """Show as many ``(key, description)`` hints as fit."""
+        clear_layout(self._row)
+        self._pairs = []
+        for key, text in keys:
+            pair = wrap_layout(row(KeyCap(key), label(text, "small"), spacing=5))
+            self._row.addWidget(pair)
+            self._pairs.append(pair)
+        self._row.addStretch(1)
+        self._hide_overflow()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the hints that no longer fit."""
+        super().resizeEvent(event)
+        self._hide_overflow()
+
+    def _hide_overflow(self) -> None:
+        remaining_width = self.width()
+        for pair in self._pairs:
+            remaining_width -= pair.sizeHint().width() + GAP
+            pair.setVisible(remaining_width >= 0)
+
+    def minimumSizeHint(self) -> QSize:
+        """Let the strip shrink to 80 pixels wide, whatever hints it holds."""
+        hint = super().minimumSizeHint()
+        hint.setWidth(80)
+        return hint

@@ -1,0 +1,390 @@
+"""Show the live meeting cards without a vote: opening, discussion item and closing."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
+from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names, find_incomplete_names
+from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
+from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
+from secretariat.ui.barcode_scanner import set_accepts_scans
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    Pill,
+    button,
+    column,
+    label,
+    row,
+    set_layout_spacing,
+    wrap_layout,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+
+class OpeningCard(CardPanel):
+    """Open the meeting or record a failed quorum; once it is open, change its officers."""
+
+    open_requested = Signal(object)
+    quorum_failure_requested = Signal(object)
+    officers_submitted = Signal(object)
+    advance_import_requested = Signal()
+    arrivals_requested = Signal(object)
+    back_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(24, 20, 24, 20), spacing=14, parent=parent)
+        self._meeting_id = 0
+        self._chair_id: int | None = None
+        self._live: LiveMeetingState | None = None
+        self._in_office: tuple[MandateRow, ...] = ()
+        self._actor = ""
+        self.title = label(_("Open the sitting"), "title")
+        self.hint = label("", "muted", wrap=True)
+        self.chair = VoterPicker(_("Three letters, then Enter"), _("Answers"), parent=self)
+        self.chair.hide()  # Its field and results are placed in the grid.
+        self.chair.field.setAccessibleName(_("Chair of the sitting"))
+        self.chair.max_rows = 3
+        # ↓ enters the results; Tab skips them.
+        self.chair.results.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        # Cards scanned while this field has focus are check-ins.
+        set_accepts_scans(self.chair.field, accepts=False)
+        self.secretary, self.tellers = QLineEdit(), QLineEdit()
+        grid = QGridLayout()
+        set_layout_spacing(grid, spacing=12)
+        self.chair_row = FieldRow(_("Chair of the sitting"), self.chair.field)
+        grid.addWidget(self.chair_row, 0, 0, 1, 2)
+        grid.addLayout(column(self.chair.message_label, self.chair.results, spacing=4), 1, 0, 1, 2)
+        grid.addWidget(FieldRow(_("Secretary of the sitting"), self.secretary), 2, 0)
+        grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
+        self.name_warning = label("", "small", tone="warn", wrap=True)
+        self.name_warning.hide()
+        grid.addWidget(self.name_warning, 3, 0, 1, 2)
+        self.strip = ResultStrip()
+        self.unsent = ResultStrip(
+            "warn",
+            _("No sending of convocations is noted"),
+            _("What is decided without a convocation may be annulled."),
+        )
+        self.open = button(_("Open the sitting"), "primary", icon="play", large=True, on=self.act)
+        self.failed = button(_("Record that the quorum fails"), icon="x", large=True, on=self._request_quorum_failure)
+        self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
+        self.back = button(_("Back"), "quiet", on=self.back_requested.emit)
+        self.advance = button(_("Take in the votes"), icon="download", on=self.advance_import_requested.emit)
+        self.premarked_strip = ResultStrip("info")
+        self.check_in_button = button(_("Check them in"), icon="check", compact=True, on=self._check_in_premarked)
+        self.premarked_strip.add_action(self.check_in_button)
+        key = KeyCap(pgettext("key", "Enter"))
+        self.strip_slot = ResultStripSlot(
+            wrap_layout(row(self.open, key, 8, self.failed, self.save_button, self.back, None))
+        )
+        self.add(
+            self.title,
+            self.hint,
+            self.premarked_strip,
+            grid,
+            self.strip,
+            self.unsent,
+            row(self.advance, None),
+            self.strip_slot,
+        )
+        self.chair.picked.connect(self._choose_chair)
+        self.chair.not_found.connect(lambda _text: self._go_to_secretary())
+        self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
+        self.secretary.returnPressed.connect(self.tellers.setFocus)
+        self.tellers.returnPressed.connect(self._focus_main_button)
+        for field in (self.secretary, self.tellers):
+            field.editingFinished.connect(self._complete_names)
+
+    def set_known_people(self, in_office: tuple[MandateRow, ...], actor: str) -> None:
+        """Set the mandate holders and the current user, whose names can be auto-completed."""
+        self._in_office, self._actor = in_office or self._in_office, actor
+
+    def show_live(self, live: LiveMeetingState, finder: VoterSearchIndex) -> None:
+        """Show the current quorum and the known officers, preserving typed text."""
+        is_other = self._live is None or self._live.detail.meeting.id != live.detail.meeting.id
+        self._live, self._meeting_id = live, live.detail.meeting.id
+        self.chair.finder = finder
+        if is_other:
+            self._fill(live)
+        elif not live.is_open and not self.chair.field.text() and not self.chair.field.hasFocus():
+            self._fill_chair(live)
+        if not (live.is_open or self.secretary.text() or self.secretary.isModified() or self.secretary.hasFocus()):
+            self.secretary.setText(self._find_present_secretary(live))
+        quorum = live.snapshot.quorum
+        is_open = live.is_open
+        self.title.setText(_("Officers of the sitting") if is_open else _("Open the sitting"))
+        if quorum.threshold is None:
+            self.strip.set_result("ok", _("No quorum is asked for"), live_meeting_text.format_quorum_margin(quorum))
+        elif quorum.is_reached:
+            self.strip.set_result("ok", _("The quorum is reached"), live_meeting_text.format_quorum_progress(quorum))
+        else:
+            explanation = (
+                f"{live_meeting_text.format_quorum_progress(quorum)} "
+                f"{live_meeting_text.format_uncounted_attendees(live)}"
+            )
+            self.strip.set_result("warn", _("The quorum is not reached yet"), explanation.strip())
+        self.strip.setVisible(not is_open)
+        names = [live.name(arrival.party_id) for arrival in _build_premarked_check_ins(live)]
+        message = ngettext(
+            "{count} person was noted present beforehand", "{count} persons were noted present beforehand", len(names)
+        )
+        self.premarked_strip.set_result("info", *((message, format_truncated_names(names)) if names else ("", "")))
+        meeting = live.detail.meeting
+        self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
+        self.hint.setText(
+            _(
+                "Names are corrected until the next vote, or until who chairs has left."
+                " After that, whoever else is named takes over now, and the minutes say so."
+            )
+            if is_open
+            else _("People are checked in at the left. Votes are taken once the sitting is open.")
+        )
+        self.advance.setVisible(not is_open and bool(get_allowed_advance_channels(live.detail.statutes)))
+        self.open.setVisible(not is_open)
+        self.failed.setVisible(not is_open and not quorum.is_reached)
+        self.open.setEnabled(quorum.is_reached)
+        self.save_button.setVisible(is_open)
+        self.back.setVisible(is_open)
+
+    def fill_officers(self) -> None:
+        """Fill the fields with the recorded officers."""
+        if self._live is not None:
+            self._fill(self._live)
+
+    def _fill(self, live: LiveMeetingState) -> None:
+        self._fill_chair(live)
+        self.secretary.setText(live.detail.secretary)
+        self.tellers.setText(live.detail.tellers)
+        self.name_warning.hide()
+
+    def _find_present_secretary(self, live: LiveMeetingState) -> str:
+        """Return the name of the association's secretary if present, else an empty string."""
+        holders = {seat.person for seat in self._in_office if seat.function is MandateFunction.SECRETARY}
+        return min(holders & _map_attendee_names(live).keys(), default="") if holders else ""
+
+    def known_names(self) -> set[str]:
+        """Return the names for auto-completion: attendees, mandate holders and the current user."""
+        attendees = _map_attendee_names(self._live) if self._live is not None else {}
+        return {*attendees, *(seat.person for seat in self._in_office), self._actor} - {""}
+
+    def _complete_names(self) -> None:
+        """Complete partial names in the officer fields and warn about any that stays incomplete."""
+        attendees = _map_attendee_names(self._live) if self._live is not None else {}
+        names = self.known_names()
+        fields: list[QLineEdit] = [self.secretary, self.tellers]
+        if self._chair_id is None:
+            fields.insert(0, self.chair.field)
+        for field in fields:
+            if (completed := complete_names(field.text(), names)) != field.text().strip():
+                field.setText(completed)
+                if field is self.chair.field:
+                    self._chair_id = attendees.get(completed)
+                    self.chair.results.hide()
+        incomplete = next((name for field in fields for name in find_incomplete_names(field.text())), "")
+        self.name_warning.setText(
+            _("“{name}”: write first name and family name, as the minutes give them.", name=incomplete)
+        )
+        self.name_warning.setVisible(bool(incomplete))
+
+    def _go_to_secretary(self) -> None:
+        self._complete_names()
+        self.secretary.setFocus()
+        self.secretary.selectAll()
+
+    def _fill_chair(self, live: LiveMeetingState) -> None:
+        """Fill in the recorded chair, or else the president, but only if present."""
+        detail, president = live.detail, live.detail.president_id
+        is_proposed = not detail.chaired_by and president is not None and live.is_present(president)
+        self._chair_id = detail.chair_id or (president if is_proposed else None)
+        name = detail.chaired_by or (_get_person_name(live, self._chair_id) if self._chair_id is not None else "")
+        if self._chair_id is not None and live.elector(self._chair_id) is None:
+            self._chair_id = None
+        self.chair.field.setText(name)
+
+    def build_command(self) -> OpenLiveMeeting:
+        """Build the command that opens the meeting from the officer fields."""
+        self._complete_names()
+        return OpenLiveMeeting(
+            meeting_id=self._meeting_id,
+            chair_id=self._chair_id,
+            chaired_by=self.chair.field.text().strip(),
+            secretary=self.secretary.text().strip(),
+            tellers=self.tellers.text().strip(),
+        )
+
+    def act(self) -> None:
+        """Handle Enter: trigger the focused button, or open the meeting if the quorum is reached."""
+        if self.failed.hasFocus():
+            self._request_quorum_failure()
+        elif self.check_in_button.hasFocus():
+            self._check_in_premarked()
+        elif self.save_button.hasFocus():
+            self._submit_officers()
+        elif not self.open.isHidden() and self.open.isEnabled():
+            self.open_requested.emit(self.build_command())
+
+    def _check_in_premarked(self) -> None:
+        if self._live is not None:
+            self.arrivals_requested.emit(_build_premarked_check_ins(self._live))
+
+    def _request_quorum_failure(self) -> None:
+        self.quorum_failure_requested.emit(self.build_command())
+
+    def _submit_officers(self) -> None:
+        self.officers_submitted.emit(self.build_command())
+
+    def _focus_main_button(self) -> None:
+        target = self.open if self.save_button.isHidden() else self.save_button
+        wanted = target if target.isEnabled() else self.failed
+        # Defer the focus, so that this Enter key does not also press the button.
+        QTimer.singleShot(0, wanted, wanted.setFocus)
+
+    def _forget_chair(self) -> None:
+        self._chair_id = None
+
+    def _choose_chair(self, party_id: int, _with_control: bool) -> None:
+        live = self._live
+        if live is not None and party_id:
+            self._chair_id = party_id
+            self.chair.field.setText(_get_person_name(live, party_id))
+            self.chair.results.hide()
+        self._go_to_secretary()
+
+
+def _build_premarked_check_ins(live: LiveMeetingState) -> list[MeetingCheckIn]:
+    return [
+        MeetingCheckIn(meeting_id=live.detail.meeting.id, party_id=party_id, mode=mode, person=person)
+        for party_id, mode, person in live.detail.premarked
+        if not live.is_present(party_id)
+    ]
+
+
+def _map_attendee_names(live: LiveMeetingState) -> dict[str, int | None]:
+    """Map the name of each person present to the id of the voter that they attend for."""
+    last_movements = {party_id: live.last_movement(party_id) for party_id in live.attendee_ids()}
+    return {
+        (last.person if last is not None else "") or _get_person_name(live, party_id): (
+            party_id if live.elector(party_id) is not None else None
+        )
+        for party_id, last in last_movements.items()
+    }
+
+
+def _get_person_name(live: LiveMeetingState, party_id: int) -> str:
+    """Return the name of a member's representative at an assembly, else the party's own name."""
+    elector = live.elector(party_id)
+    if elector is not None and live.detail.meeting.kind in ASSEMBLIES and elector.representative:
+        return elector.representative
+    return live.name(party_id)
+
+
+class MeetingClosedCard(CardPanel):
+    """Show how the meeting ended, with a button to the minutes or the second convocation."""
+
+    minutes_requested = Signal()
+    second_meeting_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(24, 20, 24, 20), spacing=12, parent=parent)
+        self.title = label("", "title", wrap=True)
+        self.text = label("", "muted", wrap=True)
+        self.minutes = button(
+            _("Go to the minutes"), "primary", large=True, icon="file", on=self.minutes_requested.emit
+        )
+        self.second = button(
+            _("Prepare the second convocation"),
+            "primary",
+            large=True,
+            icon="send",
+            on=self.second_meeting_requested.emit,
+        )
+        self.add(self.title, self.text, row(self.minutes, self.second, None))
+
+    def take_focus(self) -> None:
+        """Focus the button for the minutes or the second convocation."""
+        (self.minutes if self.second.isHidden() else self.second).setFocus()
+
+    def act(self) -> None:
+        """Handle Enter: go to the minutes, or to the second convocation."""
+        (self.minutes_requested if self.second.isHidden() else self.second_meeting_requested).emit()
+
+    def show_live(self, live: LiveMeetingState) -> None:
+        """Show when the meeting was closed and whether its quorum failed."""
+        detail = live.detail
+        assert detail.closed_at is not None
+        has_failed = detail.meeting.state is MeetingState.QUORUM_FAILED
+        closed_time = live.format_time(detail.closed_at)
+        self.title.setText(
+            _("The quorum was not reached at {time}", time=closed_time)
+            if has_failed
+            else _("The sitting was closed at {time}", time=closed_time)
+        )
+        figures = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
+        self.text.setText(
+            _("{figures} A second meeting is called on the same agenda.", figures=figures)
+            if has_failed
+            else _("Arrivals, departures, votes and notes are kept: the minutes are written from them.")
+        )
+        self.minutes.setVisible(not has_failed)
+        self.second.setVisible(has_failed)
+
+
+class DiscussionCard(CardPanel):
+    """Show an agenda item without a vote, or the end of the agenda."""
+
+    next_requested = Signal()
+    close_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(20, 16, 20, 16), spacing=10, parent=parent)
+        self._is_last = False
+        self.number_pill, self.kind = Pill(), Pill()
+        self.title = label("", "title", wrap=True)
+        self.text = label("", "lead", wrap=True)
+        self.next = button("", "primary", icon="right", large=True, on=self.act)
+        self.key = KeyCap(pgettext("key", "Enter"))
+        self.add(row(self.number_pill, self.kind, None), self.title, self.text, row(self.next, self.key, None))
+
+    def show_point(self, point: AgendaPoint, *, following: str) -> None:
+        """Show an agenda item without a vote; ``following`` names the next point."""
+        self.number_pill.set_state(_("Point {number}", number=point.number), "info")
+        self.kind.set_state(_("No vote"), "neutral")
+        self.title.setText(point.title)
+        item = point.item
+        lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
+        self.text.setText("\n".join(part for part in lines if part))
+        self.text.setVisible(any(lines))
+        self._set_next_action(_("Go to {number}", number=following) if following else "")
+
+    def show_end(self) -> None:
+        """Show that the agenda is finished and offer to close the meeting."""
+        self.number_pill.set_state("")
+        self.kind.set_state(_("Agenda done"), "ok", "done")
+        self.title.setText(_("Every point has been dealt with"))
+        self.text.setText(_("Close the sitting (F9) when nobody asks to speak any more. Notes may still be taken."))
+        self.text.show()
+        self._set_next_action("")
+
+    def act(self) -> None:
+        """Handle Enter: go to the next point, or close the meeting after the last one."""
+        (self.close_requested if self._is_last else self.next_requested).emit()
+
+    def _set_next_action(self, verb: str) -> None:
+        self._is_last = not verb
+        self.next.setText(verb or _("Close the sitting"))

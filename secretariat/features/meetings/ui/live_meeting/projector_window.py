@@ -1,0 +1,253 @@
+"""Project the resolution, counts and quorum to the room, hiding secret counts until the end."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QFont, QKeyEvent
+from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint, format_point_status
+from secretariat.features.meetings.ui.live_meeting.election_status_text import format_elected_names
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
+from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
+from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.enums import (
+    CHOICE_LABELS,
+    BallotChoice,
+    ElectionKind,
+    ResolutionState,
+    VotingMethod,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.text.multi_option_vote_results import (
+    format_majority_grade,
+    format_outcome_title,
+    format_unexpressed_votes,
+    format_voting_method,
+)
+from secretariat.ui import theme
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import clear_layout, column, label, row, show_added_widgets, wrap_layout
+from secretariat.ui.widgets.charts import Gauge, Legend
+
+FIGURE_PX = 96
+_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
+_ROWS_PER_COLUMN, _LONG_TEXT_LENGTH = 5, 90
+
+ProjectorLine = tuple[str, str, str, bool]
+"""``(letter, text or name, result, has won)``."""
+
+
+class ProjectorWindow(QWidget):
+    """Show the meeting on a projector. F11 toggles full screen and Escape closes the window."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent, Qt.WindowType.Window)
+        self.setProperty("panel", "window")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.setWindowTitle(_("Screen of the room"))
+        self.resize(QSize(1280, 720).boundedTo(self.screen().availableSize() * 0.9))
+        self.heading = label("", "sub")
+        self.title = label("", "giant", wrap=True)
+        self.text = label("", "title", wrap=True)
+        self.state = label("", "hero", wrap=True)
+        self.figures = {choice: QLabel("0") for choice in _MAIN_CHOICES}
+        self._counts = QWidget()
+        counts = row(spacing=48)
+        self._counts.setLayout(counts)
+        for choice, figure in self.figures.items():
+            card = QFrame()
+            card.setProperty("panel", "card")
+            choice_label = label(_(CHOICE_LABELS[choice]), "hero")
+            set_prop(choice_label, tone=_TONES[choice])
+            card.setLayout(column(choice_label, figure, spacing=0, margins=(24, 16, 24, 16)))
+            counts.addWidget(card, 1)
+        self.lines: Sequence[ProjectorLine] = ()
+        self._lines = QGridLayout()
+        self._lines.setHorizontalSpacing(48)
+        self.progress = label("", "title", wrap=True)
+        self.gauge = Gauge(226)
+        self.legend = Legend()
+        status_column = column(None, self.state, self.progress, self.legend)
+        foot = row((status_column, 1), (self.gauge, Qt.AlignmentFlag.AlignBottom), spacing=32)
+        self.setLayout(
+            column(
+                self.heading,
+                self.title,
+                self.text,
+                None,
+                self._counts,
+                self._lines,
+                None,
+                foot,
+                spacing=16,
+                margins=(56, 40, 56, 40),
+            )
+        )
+        theme.current().changed.connect(self._restyle)
+        self._restyle()
+
+    def _restyle(self) -> None:
+        look = theme.current()
+        font = QFont(look.font("giant", 600))
+        font.setPixelSize(look.px(FIGURE_PX))
+        for choice, figure in self.figures.items():
+            figure.setFont(font)
+            figure.setStyleSheet(
+                f"font-size: {look.px(FIGURE_PX)}px; font-weight: 600; color: {look.hex(CHOICE_COLORS[choice])};"
+            )
+
+    def show_live(
+        self, live: LiveMeetingState, vote: VoteView | None, point: AgendaPoint | None, points: Sequence[AgendaPoint]
+    ) -> None:
+        """Show the current point and quorum. Secret and electronic counts stay hidden until proclaimed."""
+        quorum = live.quorum
+        self.gauge.set_gauge(
+            live_meeting_text.build_quorum_segments(quorum),
+            total=max(quorum.base, 1),
+            threshold=quorum.threshold or 0,
+            figure=str(quorum.counted),
+            caption=live_meeting_text.format_quorum_caption(quorum),
+            sentence=live_meeting_text.format_quorum_margin(quorum),
+        )
+        self.legend.set_parts(live_meeting_text.build_quorum_segments(quorum))
+        entry = vote.entry if vote is not None else None
+        self.heading.setText(live.detail.meeting.title)
+        is_between = point is None or not (point.is_done or point.is_running)
+        self.progress.setText(_format_last_result(points) if is_between else "")
+        if vote is None or entry is None:
+            self.title.setText(point.title if point is not None else live.detail.meeting.title)
+            self.text.clear()
+            self.state.setText(live_meeting_text.format_quorum_margin(quorum))
+            self._counts.hide()
+            self._show_election(point.election if point is not None and live.detail.opened_at else None, live)
+            return
+        resolution = entry.detail.resolution
+        figures = resolution.figures
+        self.heading.setText(
+            _("{meeting} · resolution {number}", meeting=live.detail.meeting.title, number=resolution.number)
+        )
+        self.title.setText(resolution.title)
+        self.text.setText(shorten_to_first_line(strip_markdown_marks(resolution.text)) if resolution.text else "")
+        is_shown = figures is not None or (resolution.state is ResolutionState.OPEN and not entry.is_secret)
+        tally = figures.tally if figures is not None else entry.tally()
+        self._counts.setVisible(is_shown and not resolution.stage.tally_keys)
+        self._show_lines(_build_proposal_lines(resolution, tally if is_shown else None))
+        if vote.slate is not None:
+            self.text.setText(", ".join(candidate.name for candidate in vote.slate.active_candidates))
+        if is_shown and resolution.stage.tally_keys:
+            self.progress.setText(format_unexpressed_votes(tally))
+        elif resolution.state is ResolutionState.OPEN and not is_shown:
+            self.progress.setText(
+                live_meeting_text.format_ballot_progress(max(entry.detail.voted_votes, tally.total), entry.voters.votes)
+            )
+        self._show_counts(tally if is_shown else VoteTally())
+        if figures is not None:
+            outcome = format_outcome_title(resolution.stage, figures)
+            self.state.setText(outcome if vote.slate is None else _("The list is elected"))
+        elif resolution.state is ResolutionState.OPEN:
+            self.state.setText(_("The vote is open"))
+        else:
+            stage = resolution.stage
+            self.state.setText(
+                format_voting_method(stage)
+                if stage.voting_method is VotingMethod.MENTIONS
+                else live_meeting_text.format_majority_name(resolution.rule)
+            )
+
+    def _show_election(self, election: ElectionRow | None, live: LiveMeetingState) -> None:
+        """Show the candidates, and the result of the last round once it is closed."""
+        self._show_lines(_build_candidate_lines(election) if election is not None else ())
+        if election is None or not election.round_rows:
+            return
+        last = election.round_rows[-1]
+        self.state.setText(_("The vote is open") if last.figures is None else format_elected_names(election))
+        if last.figures is None:
+            self.progress.setText(
+                live_meeting_text.format_ballot_progress(max(last.voted_votes, last.ballot_count), live.snapshot.votes)
+            )
+
+    def _show_lines(self, lines: Sequence[ProjectorLine]) -> None:
+        if lines == self.lines:
+            return
+        self.lines = lines
+        clear_layout(self._lines)
+        column_count = min(3, -(-len(lines) // _ROWS_PER_COLUMN))
+        for index, (letter, text, figure, has_won) in enumerate(lines):
+            tone, role = "ok" if has_won else "", "hero" if column_count == 1 else "title"
+            text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
+            head = [label(letter, role, tone=tone)] if letter else []
+            parts = row(*head, (text_label, 1), label(figure, role, tone=tone), spacing=20)
+            column_index, row_index = divmod(index, -(-len(lines) // column_count))
+            self._lines.addWidget(wrap_layout(parts), row_index, column_index)
+        show_added_widgets(self._lines)
+
+    def _show_counts(self, tally: VoteTally) -> None:
+        for choice, figure in self.figures.items():
+            figure.setText(str(tally.get_votes(choice)))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Toggle full screen on F11; on Escape, leave full screen or else close the window."""
+        if event.key() == Qt.Key.Key_Escape:
+            if self.isFullScreen():
+                self.showNormal()
+            else:
+                self.close()
+        elif event.key() == Qt.Key.Key_F11:
+            self.setWindowState(self.windowState() ^ Qt.WindowState.WindowFullScreen)
+        else:
+            super().keyPressEvent(event)
+
+
+def _format_last_result(points: Sequence[AgendaPoint]) -> str:
+    """Describe the last proclaimed vote, since the operator moves on before the room has read it."""
+    voted = {point.resolution.figures.at: point for point in points if point.resolution and point.resolution.figures}
+    if not voted:
+        return ""
+    last = voted[max(voted)]
+    return _("Last vote, “{title}”: {result}", title=last.title, result=format_point_status(last))
+
+
+def _build_proposal_lines(resolution: ResolutionRow, tally: VoteTally | None) -> list[ProjectorLine]:
+    """Build a line per proposal, with its votes if ``tally`` is given or its grade once proclaimed."""
+    stage, ranking = resolution.stage, resolution.figures.ranking if resolution.figures is not None else None
+
+    def format_result(letter: str) -> str:
+        if stage.voting_method is VotingMethod.MENTIONS:
+            return format_majority_grade(stage, ranking, letter) if ranking is not None else ""
+        return str(tally.get_votes(letter)) if tally is not None and stage.tally_keys else ""
+
+    retained = ranking.retained if ranking is not None else ""
+    return [
+        (
+            letter,
+            shorten_to_first_line(stage.question.get_proposal_text(letter)),
+            format_result(letter),
+            letter == retained,
+        )
+        for letter in stage.letters
+    ]
+
+
+def _build_candidate_lines(election: ElectionRow) -> list[ProjectorLine]:
+    last = next((round_row for round_row in election.round_rows[-1:] if round_row.figures is not None), None)
+    lines: dict[object, ProjectorLine] = {}
+    for candidate in election.active_candidates:
+        votes = last.votes.get(candidate.id) if last is not None else None
+        figure = "" if votes is None else str(votes)
+        if last is not None and votes is not None and election.kind is ElectionKind.APPROVAL:
+            figure = _("{yes} yes, {no} no", yes=votes, no=last.against.get(candidate.id, 0))
+        key, name = (candidate.list_name,) * 2 if election.kind is ElectionKind.LIST else (candidate.id, candidate.name)
+        if figure or key not in lines:
+            lines[key] = ("", name, figure, keeps_seat(candidate))
+    return list(lines.values())
+
+
+_TONES = {BallotChoice.FOR: "ok", BallotChoice.AGAINST: "bad", BallotChoice.ABSTENTION: ""}

@@ -1,0 +1,386 @@
+"""Enter, assign, distribute and withdraw the proxies of a meeting."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_time
+from secretariat.core.text_normalization import search_key
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
+from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, PROXY_STATUS_LABELS, ProxyStatus
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import translate_reason
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
+from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, with_accessible_name
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_NARROW_WIDTH, _MIN_TABLE_HEIGHT = 820, 176
+_UNFINISHED = N_("This scan was not taken: finish the proxy that is begun, then scan again.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _ProxiesData:
+    proxies: ProxiesDetail
+    live_detail: LiveMeetingDetail
+    warnings: tuple[Reason, ...]
+
+
+def _load_data(app: Application, meeting_id: int) -> _ProxiesData:
+    return _ProxiesData(
+        proxies=app.proxies.detail(meeting_id),
+        live_detail=app.live_meeting.detail(meeting_id),
+        warnings=app.meetings.list_warnings(meeting_id),
+    )
+
+
+class ProxiesView(MeetingSubview, ScanHandler):
+    """Show the proxy entry form and table of the meeting given to :meth:`open_meeting`."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        self._context = context
+        self._app = context.opened
+        self._meeting_id = 0
+        self._giver: int | None = None
+        self._holder: int | None = None
+        self._refused: RecordProxy | None = None
+        self._detail: MeetingDetail | None = None
+        self.share = button(_("Share the blank ones"), icon="split", on=self._distribute)
+        super().__init__(_("Proxies"), self.share, parent=parent)
+        self.giver = VoterPicker(_("Giver: name, number or form"), _("Answers"))
+        self.giver.accepts_proxy_forms = True
+        self.holder = VoterPicker(_("Holder (empty: blank)"), _("Answers"))
+        self.dated = DateEdit(DateTense.PAST, today=self._today)
+        with_accessible_name(self.dated, _("Dated"), width=140)
+        self.record = button(_("Record"), "primary", icon="plus", on=self._record)
+        self.status_strip = ResultStrip()
+        self.anyway = button(_("Record all the same"), on=self._record_anyway)
+        self.status_strip.add_action(self.anyway)
+        self.warnings_strip = ResultStrip("warn")
+        self.chips = ChipBar()
+        for key, text in (
+            ("all", _("All")),
+            ("good", pgettext("proxies", "Counting")),
+            ("open", _("To be given")),
+            ("bad", _("Not counting")),
+        ):
+            self.chips.add_state(key, text)
+        self.model = RowTableModel(build_proxy_columns(), search=lambda proxy: search_key(proxy.giver, proxy.holder))
+        self.table = RowTableView(self.model, row_height=46, name=_("Proxies"))
+        self.target = VoterPicker(_("Give the chosen one to…"), _("Answers"))
+        self._lay_out()
+        self._connect()
+        self.status_strip.hide()
+        self.warnings_strip.hide()
+
+    def _today(self) -> date:
+        return self._context.today() if self._detail is None else self._detail.today
+
+    def _lay_out(self) -> None:
+        entry_card = CardPanel(margins=(16, 12, 16, 12), spacing=8)
+        fields = row(spacing=12)
+        for text, control in ((_("Gives the proxy"), self.giver), (_("Votes with it"), self.holder)):
+            fields.addLayout(column(label(text, "field"), control, None, spacing=4), 1)
+        fill_layout(
+            fields,
+            column(label(_("Dated"), "field"), self.dated, None, spacing=4),
+            column(label("", "field"), self.record, None, spacing=4),
+        )
+        # Results get the full width.
+        entry_card.add(fields, self.giver.results, self.holder.results, self.status_strip)
+        table = wrap_in_card(self.table)
+        for picker in (self.giver, self.holder, self.target):
+            picker.max_rows = 3
+        self.withdraw = button(_("Withdraw"), icon="back", on=self._withdraw)
+        self.remove = button(_("Typed by mistake: remove"), "quiet", icon="trash", on=self._remove)
+        foot = row(
+            (self.target, 1),
+            (self.withdraw, Qt.AlignmentFlag.AlignTop),
+            (self.remove, Qt.AlignmentFlag.AlignTop),
+            spacing=8,
+        )
+        table.setMinimumHeight(self._context.theme.px(_MIN_TABLE_HEIGHT))
+        page = Panel("window", margins=(24, 12, 24, 16), spacing=12)
+        page.add(entry_card, self.warnings_strip, row(self.chips, None), (table, 1), foot)
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.body.addWidget(ScrollColumn(page))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the date column when the view is narrow."""
+        super().resizeEvent(event)
+        self.table.column_layout.set_shown("dated", self.width() >= self._context.theme.px(_NARROW_WIDTH))
+
+    def _connect(self) -> None:
+        self._live = LiveQuery(self, self._context)
+        self.giver.picked.connect(self._choose_giver)
+        self.holder.picked.connect(self._choose_holder)
+        self.target.picked.connect(self._assign)
+        for picker in (self.giver, self.holder, self.target):
+            picker.not_found.connect(partial(self._on_not_found, picker))
+            picker.field.escaped.connect(self.left)
+        self.giver.field.textEdited.connect(lambda _text: self._reset_choice("giver"))
+        self.holder.field.textEdited.connect(lambda _text: self._reset_choice("holder"))
+        self.dated.returnPressed.connect(self._record)
+        self.chips.chosen.connect(self._filter)
+        self.table.current_changed.connect(self._update_actions)
+        self.table.remove_requested.connect(lambda _row: self._withdraw())
+        self.table.activated_row.connect(lambda _row: self.target.field.setFocus())
+
+    # Display
+
+    def open_meeting(self, detail: MeetingDetail) -> None:
+        """Show the proxies of a meeting and focus the entry form."""
+        if detail.id != self._meeting_id:
+            self._clear()
+            self.status_strip.hide()
+        self._meeting_id, self._detail = detail.id, detail
+        self.dated.set_value(detail.today)
+        self.load()
+        self.giver.field.setFocus()
+
+    def load(self) -> None:
+        """Reload the proxies in the background."""
+        self._live.set_query(partial(_load_data, meeting_id=self._meeting_id), self._show_data)
+
+    def _show_data(self, data: _ProxiesData) -> None:
+        proxies = data.proxies
+        if proxies.meeting_id != self._meeting_id or self._detail is None:
+            return
+        finder = VoterSearchIndex(data.live_detail.electors, data.live_detail.codes)
+        for picker in (self.giver, self.holder, self.target):
+            picker.finder = finder
+        snapshot = data.live_detail.snapshot()
+        giver_ids = {proxy.giver_id for proxy in self.model.rows}
+        self.giver.last = lambda: giver_ids
+        has_attendees = bool(snapshot.present)
+        # Once check-in has started, a proxy can be assigned only to someone present.
+        self.target.keep = snapshot.present.__contains__ if has_attendees else None
+        self.model.replace(proxies.rows)
+        self.chips.set_counts(
+            {
+                "all": len(proxies.rows),
+                "good": sum(proxy.standing in COUNTING_STATUSES for proxy in proxies.rows),
+                "open": proxies.open_count,
+                "bad": proxies.refused,
+            }
+        )
+        self.header.set_texts(_("Proxies"), self._format_subtitle(proxies, data.live_detail))
+        self.share.setEnabled(bool(proxies.open_count) and has_attendees)
+        self.share.setToolTip(
+            "" if has_attendees else _("Blank proxies are shared among those present, once people have checked in.")
+        )
+        sentences = " ".join(translate_reason(warning) for warning in data.warnings)
+        self.warnings_strip.set_result("warn", _("Worth a look") if sentences else "", sentences)
+        self.record.setEnabled(data.live_detail.statutes.proxies_allowed)
+        if not data.live_detail.statutes.proxies_allowed:
+            self._show_status("neutral", _("The statutes allow no proxies at this meeting."))
+        self._update_actions(self.table.current_row())
+
+    def _format_subtitle(self, proxies: ProxiesDetail, live_detail: LiveMeetingDetail) -> str:
+        assert self._detail is not None
+        limit = (
+            _("no limit of number")
+            if proxies.limit is None
+            else ngettext("{count} at most in one hand", "{count} at most in one hand", proxies.limit)
+        )
+        article = f" ({proxies.article})" if proxies.article else ""
+        parts = [self._detail.title, ngettext("{count} counts", "{count} count", proxies.counting), f"{limit}{article}"]
+        if proxies.due_at is not None:
+            due = proxies.due_at.astimezone(ZoneInfo(live_detail.meeting.time_zone))
+            parts.append(_("until {date} at {time}", date=format_date(due.date()), time=format_time(due.time())))
+        return " · ".join(parts)
+
+    def _filter(self, key: str) -> None:
+        tests = {
+            "good": lambda proxy: proxy.standing in COUNTING_STATUSES,
+            "open": lambda proxy: proxy.standing in ASSIGNABLE_STATUSES,
+            "bad": lambda proxy: proxy.standing not in COUNTING_STATUSES and proxy.standing not in ASSIGNABLE_STATUSES,
+        }
+        self.model.set_filter("standing", tests.get(key))
+
+    def _update_actions(self, proxy: ProxyRow | None) -> None:
+        status = proxy.standing if proxy is not None else None
+        self.target.setEnabled(status in ASSIGNABLE_STATUSES)
+        self.withdraw.setEnabled(status is not None and status is not ProxyStatus.WITHDRAWN)
+        self.remove.setEnabled(status is not None)
+
+    # Typing
+
+    def handle_scan(self, code: str) -> bool:
+        """Start a proxy from a scanned form, or warn if the previous one is unfinished."""
+        if self._giver is None or self._refused is not None:
+            self.giver.submit_code(code)
+        else:
+            self._show_status("warn", _(_UNFINISHED))
+        return True
+
+    def _on_not_found(self, picker: VoterPicker, text: str) -> None:
+        if picker.find_rejected_form_giver(picker.field.text()) is None:
+            self._show_status("warn", text)
+        else:
+            code = picker.field.text()
+            picker.clear()
+            self.handle_scan(code)
+
+    def _choose_giver(self, party_id: int, _with_control: bool) -> None:
+        if not party_id:
+            return
+        if self._refused is not None and self._refused.giver_id != party_id:
+            self._clear()  # Do not carry the refused form's holder over to the next one.
+            self.status_strip.hide()
+        self._giver = party_id
+        self._show_picked_name(self.giver, party_id)
+        self.holder.field.setFocus()
+
+    def _choose_holder(self, party_id: int, _with_control: bool) -> None:
+        self._holder = party_id or None
+        if party_id:
+            self._show_picked_name(self.holder, party_id)
+        self.dated.setFocus()
+        self.dated.selectAll()
+
+    def _show_picked_name(self, picker: VoterPicker, party_id: int) -> None:
+        elector = picker.finder.elector(party_id)
+        picker.field.setText(elector.name if elector is not None else "")
+        picker.results.hide()
+
+    def _reset_choice(self, role: str) -> None:
+        if role == "giver":
+            self._giver = None
+        else:
+            self._holder = None
+        self.status_strip.hide()
+
+    def _record(self) -> None:
+        if self._giver is None:
+            self._show_status("warn", _("Choose the member who gives the proxy."))
+            self.giver.field.setFocus()
+            return
+        if self._holder is None and self.holder.field.text().strip() and not self._resolve_holder():
+            return
+        try:
+            command = RecordProxy(
+                meeting_id=self._meeting_id,
+                giver_id=self._giver,
+                holder_id=self._holder,
+                dated_on=self.dated.checked_value(),
+            )
+        except UserError as error:
+            self._show_status("warn", str(error))
+            return
+        self._submit(command, even_if_void=False)
+
+    def _resolve_holder(self) -> bool:
+        """Select the only holder matching the text, or warn and return False.
+
+        An unmatched name must not become a blank proxy, which someone else would vote with.
+        """
+        matches = self.holder.find_matches()
+        if len(matches) == 1:
+            self._choose_holder(matches[0].party_id, False)
+            return True
+        self.status_strip.hide()
+        self.holder.show_message(_("Choose the holder in the list, or empty this field if the proxy is blank."))
+        self.holder.field.setFocus()
+        self.holder.field.selectAll()
+        return False
+
+    def _record_anyway(self) -> None:
+        if self._refused is not None:
+            self._submit(self._refused, even_if_void=True)
+
+    def _submit(self, command: RecordProxy, *, even_if_void: bool) -> None:
+        proxies = self._app.proxies
+
+        def on_done(proxy: ProxyRow) -> None:
+            status = _(PROXY_STATUS_LABELS[proxy.standing])
+            tone = "ok" if proxy.standing in COUNTING_STATUSES else "warn"
+            self._clear()
+            message = _("Proxy of {name}: {standing}.", name=proxy.giver, standing=status)
+            holder_text = _("Holder: {name}.", name=proxy.holder) if proxy.holder else ""
+            self._show_status(tone, f"{message} {holder_text}".strip())
+            self.giver.field.setFocus()
+
+        def on_error(error: UserError) -> None:
+            self._refused = command
+            self._show_status("bad", str(error), can_force=True)
+            self.giver.field.setFocus()  # Further typing must not trigger « Record all the same ».
+
+        act(
+            self._context,
+            lambda _p: proxies.record(command, even_if_void=even_if_void),
+            on_done=on_done,
+            on_refused=on_error,
+            owner=self,
+            is_quiet=True,
+        )
+
+    def _clear(self) -> None:
+        self._giver = self._holder = self._refused = None
+        self.giver.clear()
+        self.holder.clear()
+
+    def _show_status(self, tone: str, text: str, *, can_force: bool = False) -> None:
+        self.anyway.setVisible(can_force)
+        self.status_strip.set_result(tone, text)
+
+    # Actions on the selected proxy
+
+    def _assign(self, party_id: int, _with_control: bool) -> None:
+        chosen = self.table.select_action_row()
+        if chosen is not None and party_id:
+            self.target.clear()
+            self._run_action(lambda: self._app.proxies.assign(chosen.id, party_id, chosen.version))
+
+    def _withdraw(self) -> None:
+        chosen = self.table.select_action_row()
+        if chosen is not None:
+            self._run_action(lambda: self._app.proxies.withdraw(chosen.id, version=chosen.version))
+
+    def _remove(self) -> None:
+        chosen = self.table.select_action_row()
+        if chosen is not None:
+            self._run_action(lambda: self._app.proxies.remove(chosen.id, chosen.version))
+
+    def _distribute(self) -> None:
+        meeting_id = self._meeting_id
+
+        def on_done(count: int) -> None:
+            self._show_status("ok", ngettext("{count} proxy shared.", "{count} proxies shared.", count))
+
+        self._run_action(lambda: self._app.proxies.distribute(meeting_id), then=on_done)
+
+    def _run_action(self, work: Any, then: Any = None) -> None:
+        act(
+            self._context,
+            lambda _progress: work(),
+            on_done=then,
+            on_refused=lambda error: self._show_status("warn", str(error)),
+            owner=self,
+        )

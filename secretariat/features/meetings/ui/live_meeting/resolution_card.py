@@ -1,0 +1,218 @@
+"""Show the resolution being voted: number, majority, voting method, title and text."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.voting.rows import ElectionRow, VoteDetail
+from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.text.multi_option_vote_results import format_voting_method
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import Pill, button, column, label, row
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+MAX_SUMMARY_LENGTH = 220
+_NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
+
+
+def build_flow_row(*parts: QWidget) -> QWidget:
+    """Build a container that lays out widgets side by side and wraps them."""
+    widget = QWidget()
+    flow = FlowLayout(widget, spacing=8)
+    for part in parts:
+        flow.addWidget(part)
+    return widget
+
+
+def build_voting_method_tag(on: Callable[[], object]) -> QPushButton:
+    """Build the tag button that shows and changes the voting method."""
+    widget = button("", "tag", icon="down", on=on, tip=_("Change the way of voting (M)"))
+    widget.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
+    return widget
+
+
+def build_print_ballot_link(on: Callable[[], object]) -> QPushButton:
+    return button(_("Ballot to print"), "link", icon="printer", compact=True, on=on)
+
+
+def build_candidates_link(on: Callable[[], object]) -> QPushButton:
+    return button(_("Seats and candidates…"), "link", icon="people", compact=True, on=on)
+
+
+def build_import_votes_link(on: Callable[[], object]) -> QPushButton:
+    """Build the link that imports the result file of votes cast in advance."""
+    widget = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
+    widget.setToolTip(_("The result file of votes cast in advance (I)"))
+    return widget
+
+
+def set_card_compact(card: CardPanel, is_compact: bool) -> None:
+    """Reduce or restore the margins and spacing of a card, for small windows."""
+    card.content.setContentsMargins(*((16, 5, 16, 5) if is_compact else (20, 14, 20, 14)))
+    card.content.setSpacing(0 if is_compact else 8)
+
+
+class ResolutionCard(CardPanel):
+    """Show the resolution put to the vote, with its actions."""
+
+    method_pressed = Signal()
+    voting_method_pressed = Signal()
+    print_requested = Signal()
+    split_slate_requested = Signal()
+    recuse_requested = Signal()
+    import_requested = Signal()
+    amend_requested = Signal()
+    candidates_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
+        self._text = ""
+        self._versions: list[str] = []
+        self._is_expanded = False
+        self.allows_import = self.is_compact = False
+        self.point = 0  # number of the agenda point
+        self.number_pill = Pill()
+        self.rule = Pill()
+        self.late = Pill()
+        self.method = button("", "tag", on=self.method_pressed.emit)
+        self.method.setToolTip(_("Change the way of voting"))
+        self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
+        self.ballot = build_print_ballot_link(self.print_requested.emit)
+        self.split_button = button(
+            _("Vote one by one"), "link", icon="list", compact=True, on=self.split_slate_requested.emit
+        )
+        self.candidates_button = build_candidates_link(self.candidates_requested.emit)
+        self.recuse = button(_("Does not take part…"), "link", compact=True, on=self.recuse_requested.emit)
+        self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
+        self.amend = button(_("Amend…"), "link", icon="edit", compact=True, on=self.amend_requested.emit)
+        self.import_button = build_import_votes_link(self.import_requested.emit)
+        self.expand_button = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle_full_text)
+        pills = build_flow_row(self.number_pill, self.rule, self.voting_method_button, self.method, self.late)
+        self._corner = column(self.candidates_button, self.split_button, spacing=0)
+        head = row((pills, 1), self._corner, spacing=4)
+        self.links = (self.amend, self.import_button, self.recuse, self.ballot)  # placed below the result
+        self.title = label("", "title", wrap=True)
+        self.text = label("", "lead", wrap=True)
+        self.recused = label("", "small", wrap=True)
+        self.late_reason = label("", "small", wrap=True)
+        self.advance_warning = label("", "small", tone="warn", wrap=True)
+        self._title_row = row((self.title, 1), (self.expand_button, Qt.AlignmentFlag.AlignTop))
+        self.add(head, self._title_row, self.text, self.late_reason, self.recused, self.advance_warning)
+
+    def show_resolution(
+        self, detail: VoteDetail, count: int, slate: ElectionRow | None, *, allows_import: bool
+    ) -> None:
+        """Show one of ``count`` resolutions; ``allows_import`` offers to import advance votes."""
+        resolution = detail.resolution
+        is_done = resolution.state not in _NOT_DONE
+        stage, numbering = resolution.stage, _("Resolution {number} of {count}")
+        # The agenda column numbers points.
+        if self.point not in (0, resolution.number) and stage.number == 1:
+            numbering = _("Point {point} · resolution {number}")
+        elif slate is not None:
+            numbering = _("Election {number} of {count}")
+        elif stage.number > 1:
+            numbering = (
+                _("Resolution {number}, final vote") if stage.is_final else _("Resolution {number}, round {round}")
+            )
+        numbering = numbering.format(number=resolution.number, count=count, round=stage.number, point=self.point)
+        self.number_pill.set_state(numbering, "info")
+        self.rule.set_state(
+            ""
+            if stage.voting_method is VotingMethod.MENTIONS
+            else live_meeting_text.format_majority_name(resolution.rule),
+            "neutral",
+        )
+        self.voting_method_button.setText(
+            format_voting_method(stage) if slate is None else _(VotingMethod.WHOLE_LIST.label)
+        )
+        self.voting_method_button.setEnabled(not is_done)
+        self.split_button.setVisible(slate is not None and not is_done)
+        has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET) or bool(stage.tally_keys)
+        self.ballot.setVisible(has_ballots and not is_done)
+        self.late.set_state(_("Not on the agenda sent") if resolution.is_late else "", "warn", "act")
+        self.late_reason.setText(_("Put to the vote all the same: {reason}", reason=resolution.explanation))
+        self.late_reason.setVisible(resolution.is_late and not is_done and bool(resolution.explanation))
+        self.method.setText(_(METHOD_LABELS[resolution.method]))
+        self.method.setEnabled(not is_done)
+        self.allows_import = allows_import and not is_done
+        self.import_button.setVisible(self.allows_import)
+        self.recuse.setVisible(not is_done)
+        self.amend.setVisible(resolution.state is ResolutionState.PENDING and slate is None)
+        has_item = slate is not None and slate.agenda_item_id is not None
+        self.candidates_button.setVisible(has_item and resolution.state is ResolutionState.PENDING)
+        self.title.setText(resolution.title)
+        text = resolution.text
+        if stage.is_final:
+            text = resolution.question.get_proposal_text(stage.letters)
+        elif stage.voting_method is VotingMethod.MENTIONS and not text and not self.is_compact:
+            text = _("Everybody gives each proposal a mention. The one that the majority judges best wins.")
+        if text != self._text:
+            self._is_expanded = False
+        self._text = text
+        letters = stage.letters if stage.voting_method is VotingMethod.VERSIONS else ""
+        self._versions = [
+            _("{proposal}: {text}", proposal=letter, text=stage.question.get_proposal_text(letter))
+            for letter in letters
+        ]
+        names = ", ".join(row.name for row in resolution.recused)
+        self.recused.setText(
+            ngettext(
+                "{names} takes no part in this vote.",
+                "{names} take no part in this vote.",
+                len(resolution.recused),
+                names=names,
+            )
+        )
+        self.recused.setVisible(bool(names))
+        self._update_text()
+
+    def show_advance_warning(self, text: str) -> None:
+        """Show the warning about attendees who already voted in advance; hide it if empty."""
+        self.advance_warning.setText(text)
+        self.advance_warning.setVisible(bool(text))
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Switch to the small-window layout, in which the expanded text includes the versions."""
+        self.is_compact = is_compact
+        set_card_compact(self, is_compact)
+        for layout in (self._title_row, self._corner):
+            layout.removeWidget(
+                self.split_button
+            )  # addWidget() alone would free its layout item without telling PySide
+        (self._title_row if is_compact else self._corner).addWidget(self.split_button)  # the pills keep to one line
+        set_prop(self.text, role="muted" if is_compact else "lead")
+        self._update_text()
+
+    def _toggle_full_text(self) -> None:
+        self._is_expanded = not self._is_expanded
+        self._update_text()
+
+    def _update_text(self) -> None:
+        plain = strip_markdown_marks(self._text)
+        is_long = len(plain) > MAX_SUMMARY_LENGTH or "\n" in plain
+        versions = self._versions if self.is_compact else []
+        self.expand_button.setVisible(is_long or bool(versions))
+        self.expand_button.setText(_("Shorter") if self._is_expanded else _("Texts") if versions else _("Full text"))
+        self.text.setText("\n".join((plain, *versions)).strip() if self._is_expanded else shorten_to_first_line(plain))
+        self.text.setVisible(bool(self.text.text()))
+
+
+def strip_markdown_marks(markdown: str) -> str:
+    """Remove the heading, quote and bold marks from Markdown text."""
+    lines = (line.strip().lstrip("#>").strip() for line in markdown.strip().splitlines())
+    return "\n".join(lines).replace("**", "").replace("__", "")
+
+
+def shorten_to_first_line(text: str) -> str:
+    """Return the first line of a text, cut at a word if too long, with an ellipsis if shortened."""
+    first = text.partition("\n")[0]
+    if len(first) <= MAX_SUMMARY_LENGTH:
+        return first + ("…" if first != text else "")
+    return first[:MAX_SUMMARY_LENGTH].rpartition(" ")[0] + "…"

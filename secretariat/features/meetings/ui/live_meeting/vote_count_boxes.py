@@ -1,0 +1,335 @@
+"""Show one count box per choice of a vote, edited with digits or with + and −."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
+from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.text import join_clauses
+from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
+    MAX_VOTE_COUNT,
+    VoteCountEntryModel,
+    VoteResultPreview,
+)
+from secretariat.features.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
+from secretariat.features.meetings.voting.text.multi_option_vote_results import (
+    format_proposal_counts,
+    format_proposal_name,
+    format_version_share,
+)
+from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.widgets.azerty_digit_input import get_key_digit
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+    set_layout_spacing,
+    show_added_widgets,
+)
+from secretariat.ui.widgets.charts import StackBar
+
+CHOICE_COLORS = {
+    BallotChoice.FOR: "ok_fill",
+    BallotChoice.AGAINST: "bad_fill",
+    BallotChoice.ABSTENTION: "neutral_fill",
+    BallotChoice.BLANK: "info_fill",
+    BallotChoice.NULL: "warn_fill",
+}
+CHOICE_KEYS = {
+    Qt.Key.Key_P: BallotChoice.FOR,
+    Qt.Key.Key_C: BallotChoice.AGAINST,
+    Qt.Key.Key_A: BallotChoice.ABSTENTION,
+    Qt.Key.Key_B: BallotChoice.BLANK,
+    Qt.Key.Key_N: BallotChoice.NULL,
+}
+SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + PROPOSAL_LETTERS + "SM"
+"""The shortcut letters that may be followed by a digit during a vote."""
+# no green or red: these mean for and against
+_PROPOSAL_COLORS = ("info_fill", "plum_fill", "accent", "warn_fill")
+_MAX_COLUMNS, _HUNDRED = 4, 100
+
+
+def get_choice_keys(stage: VoteStage) -> dict[Qt.Key, BallotChoice | str]:
+    """Map keyboard keys to the choices of a vote; proposals use their letters, and S for abstention."""
+    if not stage.tally_keys:
+        return dict(CHOICE_KEYS.items())
+    letters = {Qt.Key(ord(letter)): letter for letter in stage.letters}
+    return {**letters, Qt.Key.Key_S: BallotChoice.ABSTENTION, Qt.Key.Key_N: BallotChoice.NULL}
+
+
+def get_choice_color(choice: BallotChoice | str) -> str:
+    """Return the theme colour token of a choice or proposal."""
+    return (
+        CHOICE_COLORS[choice]
+        if isinstance(choice, BallotChoice)
+        else _PROPOSAL_COLORS[PROPOSAL_LETTERS.index(choice) % len(_PROPOSAL_COLORS)]
+    )
+
+
+def format_choice(choice: BallotChoice | str) -> str:
+    """Return the label of a vote choice, e.g. « Pour » or « Version B »."""
+    return (
+        _(CHOICE_LABELS[choice])
+        if isinstance(choice, BallotChoice)
+        else format_proposal_name(VotingMethod.VERSIONS, choice)
+    )
+
+
+def list_counted_choices(stage: VoteStage) -> tuple[BallotChoice | str, ...]:
+    """Return the choices counted in a vote, with blank and null ballots last."""
+    return (*stage.tally_keys, *tuple(BallotChoice)[2:]) if stage.tally_keys else tuple(BallotChoice)
+
+
+class Swatch(QWidget):
+    """Paint a decorative colour square next to the label of a choice."""
+
+    def __init__(self, token: str, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._token = token
+        self.setFixedSize(10, 16)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint a small rounded square in the swatch's colour."""
+        painter = QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(theme.current().color(self._token))
+        painter.drawRoundedRect(0, 3, 10, 10, 2, 2)
+        painter.end()
+
+
+class VoteCountBox(QFrame):
+    """Show the label, shortcut key and editable count of one choice."""
+
+    typed = Signal(object, int)
+    entered = Signal(object)
+
+    def __init__(self, choice: BallotChoice | str, key: str, *, is_line: bool = False) -> None:
+        super().__init__()
+        self.choice = choice
+        self._is_line = is_line
+        self._value = self._typed_value = 0
+        self._starts_new_number = True
+        self._is_locked = False
+        self.setProperty("votebox", True)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.figure = label("0", "title" if is_line else "giant")
+        self.detail = label("", "small", wrap=True)
+        self.less = icon_button("minus", _("One less"), on=lambda: self.step_by(-1), repeatable=True, kind="secondary")
+        self.more = icon_button("plus", _("One more"), on=lambda: self.step_by(1), repeatable=True, kind="secondary")
+        for step_button in (self.less, self.more):
+            step_button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        head, cap = (
+            (Swatch(get_choice_color(choice)), label(format_choice(choice), "sub")),
+            [KeyCap(key)] if key else [],
+        )
+        if is_line:
+            count = self.figure, self.less, self.more
+            self.setLayout(row(*head, (self.detail, 1), *count, *cap, margins=(14, 4, 12, 4)))
+        else:
+            self.setLayout(
+                column(
+                    row(*head, None, *cap, spacing=8),
+                    row(self.figure, None, self.less, self.more, spacing=4),
+                    self.detail,
+                    spacing=0,
+                    margins=(14, 8, 10, 10),
+                )
+            )
+        self.set_value(0, "")
+
+    @property
+    def value(self) -> int:
+        return self._value
+
+    def set_value(self, value: int, detail: str, advance_count: int = 0) -> None:
+        """Show a count and its caption. ``advance_count`` of the votes were cast in advance, not typed."""
+        self._value, self._typed_value = value, value - advance_count
+        self.figure.setText(str(value))
+        self.detail.setText(detail)
+        self.setAccessibleName(f"{format_choice(self.choice)} : {value}")
+        self.setAccessibleDescription(detail)
+
+    def set_locked(self, is_locked: bool) -> None:
+        """Make the count read-only, or editable again."""
+        self._is_locked = is_locked
+        for step_button in (self.less, self.more):
+            step_button.setVisible(not is_locked)
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Switch between the normal and the low-height layout."""
+        if self._is_line:
+            return
+        self.figure.setProperty("role", "hero" if is_compact else "giant")
+        self.figure.style().unpolish(self.figure)
+        self.figure.style().polish(self.figure)
+        self.detail.setVisible(not is_compact)
+
+    def step_by(self, delta: int) -> None:
+        """Add ``delta`` to the typed count, unless it is locked."""
+        if not self._is_locked:
+            self._starts_new_number = True
+            self.typed.emit(self.choice, max(0, self._typed_value + delta))
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Emit `entered` and make the next digit start a new number."""
+        super().focusInEvent(event)
+        self._starts_new_number = True
+        self.entered.emit(self.choice)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        self.setFocus(Qt.FocusReason.MouseFocusReason)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Edit the count with digits, Backspace, Delete, + and −, unless the box is locked."""
+        text = get_key_digit(event) or event.text()
+        if self._is_locked or event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            event.ignore()
+        elif text.isdigit() and text.isascii():
+            number = int(text) if self._starts_new_number else self._typed_value * 10 + int(text)
+            self._starts_new_number = False
+            if number <= MAX_VOTE_COUNT:
+                self.typed.emit(self.choice, number)
+        elif event.key() == Qt.Key.Key_Backspace:
+            self._starts_new_number = False
+            self.typed.emit(self.choice, self._typed_value // 10)
+        elif event.key() == Qt.Key.Key_Delete:
+            self.typed.emit(self.choice, 0)
+            self._starts_new_number = True
+        elif text in ("+", "-", "−"):
+            self.step_by(1 if text == "+" else -1)
+        else:
+            self._starts_new_number = (
+                self._starts_new_number or text.isalpha()
+            )  # A shortcut letter starts a new number.
+            event.ignore()
+
+
+_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
+
+
+class CountsPanel(QWidget):
+    """Show the count boxes of a vote and relay their ``typed`` and ``entered`` signals."""
+
+    typed = Signal(object, int)
+    entered = Signal(object)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.boxes: dict[BallotChoice | str, VoteCountBox] = {}
+        self.counted = label("", "strong")
+        self.needed = label("", "small")
+        self.bar = StackBar(thickness=16)
+        self._is_compact = self._has_hundreds = False
+        self._main = QGridLayout()
+        set_layout_spacing(self._main, spacing=12)
+        self._blank_null_row = row(spacing=12)
+        self._root_layout = column(
+            self._main, self._blank_null_row, row(self.counted, None, self.needed), self.bar, spacing=12
+        )
+        self.setLayout(self._root_layout)
+
+    def show_counts(
+        self, entry: VoteCountEntryModel, preview: VoteResultPreview, *, is_locked: bool, has_ballots: bool
+    ) -> None:
+        """Show the proclaimed figures of a vote, or else its current counts."""
+        resolution = entry.detail.resolution
+        figures, stage = resolution.figures, resolution.stage
+        if tuple(self.boxes) != list_counted_choices(stage):
+            self._build(stage)
+        tally = figures.tally if figures is not None else preview.tally
+        present = figures.votes_present if figures is not None else preview.present
+        if (has_hundreds := present >= _HUNDRED) != self._has_hundreds:
+            self._has_hundreds = has_hundreds
+            self.set_compact(self._is_compact)
+        result = figures or preview.decision
+        advance_tally = sum((count.tally for count in entry.advance), VoteTally())
+        for choice, box in self.boxes.items():
+            votes, advance_count = tally.get_votes(choice), advance_tally.get_votes(choice)
+            caption = (
+                ""
+                if choice in _BLANK_AND_NULL
+                else live_meeting_text.format_vote_share(votes, tally, is_short=bool(stage.tally_keys))
+            )
+            if choice is BallotChoice.ABSTENTION:
+                caption = _("not among those cast") if stage.tally_keys else _("not among the votes cast")
+            if result is not None and result.ranking is not None and result.by_college and choice in stage.tally_keys:
+                caption = _("{percent} of the votes weighed", percent=format_version_share(result.ranking, choice))
+            if entry.hides_partial_result:
+                votes, advance_count, caption = votes - advance_count, 0, ""
+            elif advance_count:
+                caption = join_clauses((caption, _("{count} cast in advance", count=advance_count)))
+            box.set_value(votes, caption, advance_count)
+            box.set_locked(is_locked)
+            if choice in _BLANK_AND_NULL:
+                box.setVisible(has_ballots or bool(tally.blank_count or tally.null_count))
+        self.counted.setText(
+            live_meeting_text.format_ballot_progress(tally.total, present)
+            if entry.hides_partial_result
+            else ngettext(
+                "{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total
+            )
+        )
+        needed, base = (result.needed, result.base_count) if result is not None else (0, 0)
+        shows_threshold = bool(needed and tally.total) and not entry.hides_partial_result
+        self.needed.setText(
+            live_meeting_text.format_votes_needed(needed, base, resolution.rule) if shows_threshold else ""
+        )
+        # The leading proposal comes first, so that it can be compared with the threshold mark.
+        order = sorted(self.boxes, key=lambda option: -tally.get_votes(option) if option in stage.tally_keys else 0)
+        parts = [
+            BarPart(value=tally.get_votes(option), token=get_choice_color(option), text=format_choice(option))
+            for option in order
+        ]
+        sentence = format_proposal_counts(stage, tally) if stage.tally_keys else live_meeting_text.format_tally(tally)
+        if entry.hides_partial_result:
+            parts, sentence = [BarPart(value=tally.total, token="neutral_fill")], self.counted.text()
+        self.bar.set_parts(
+            parts, total=max(present, tally.total, 1), mark=needed if shows_threshold else None, sentence=sentence
+        )
+
+    def has_visible_box(self, choice: BallotChoice | str) -> bool:
+        """Return whether the count box of a choice is shown."""
+        return choice in self.boxes and not self.boxes[choice].isHidden()
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Switch to the small-window layout. Four boxes form a 2×2 grid there, or with three-digit counts."""
+        self._is_compact = is_compact
+        main = [box for choice, box in self.boxes.items() if choice not in _BLANK_AND_NULL]
+        is_tight = len(main) == _MAX_COLUMNS and (is_compact or self._has_hundreds)
+        column_count = 1 if len(main) > _MAX_COLUMNS else 2 if is_tight else len(main)
+        for index, box in enumerate(main):
+            self._main.removeWidget(box)
+            self._main.addWidget(box, *divmod(index, column_count))
+        for index in range(_MAX_COLUMNS):
+            self._main.setColumnStretch(index, int(index < column_count))
+        self._root_layout.setSpacing(6 if is_compact else 12)
+        self._main.setSpacing(4 if column_count == 1 else 8 if is_compact else 12)
+        for box in self.boxes.values():
+            box.set_compact(is_compact)
+
+    def _build(self, stage: VoteStage) -> None:
+        clear_layout(self._main)
+        clear_layout(self._blank_null_row)
+        keys = {choice: key.name.removeprefix("Key_") for key, choice in get_choice_keys(stage).items()}
+        is_line = len(stage.tally_keys) >= _MAX_COLUMNS
+        self.boxes = {
+            option: VoteCountBox(option, keys.get(option, ""), is_line=is_line or option in _BLANK_AND_NULL)
+            for option in list_counted_choices(stage)
+        }
+        for choice, box in self.boxes.items():
+            box.typed.connect(self.typed)
+            box.entered.connect(self.entered)
+            if choice in _BLANK_AND_NULL:
+                self._blank_null_row.addWidget(box, 1)
+        self.set_compact(self._is_compact)
+        show_added_widgets(self._main)

@@ -1,0 +1,209 @@
+"""Hold the counts of a vote while they are typed, and preview the result."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.voting.rows import VoteDetail
+from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
+from secretariat.features.meetings.voting.rules.enums import (
+    BallotChoice,
+    ResolutionState,
+    VoteChannel,
+    VoteProcedure,
+    VotingMethod,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    TOO_MANY_IN_FILE,
+    decide_stage,
+    find_missing_grades,
+)
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
+
+CountGroup = tuple[str, VoteChannel]
+UNGROUPED: CountGroup = ("", VoteChannel.ALL)
+MAX_VOTE_COUNT = 9_999_999
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteResultPreview:
+    """Hold the projected result of the counts.
+
+    ``obstacle`` explains why it cannot be proclaimed; with ``needs_explanation``, an explanation lifts it.
+    """
+
+    tally: VoteTally
+    present: int
+    difference: int
+    decision: VoteDecision | None
+    obstacle: str
+    needs_explanation: bool
+    awaits_tie: bool = False
+    advance_votes: int = 0  # included in ``present``
+
+
+class VoteCountEntryModel:
+    """Hold the editable counts of a resolution, as one total or by participation mode or college."""
+
+    def __init__(self, detail: VoteDetail, snapshot: PresenceSnapshot, *, advance_prevails: bool = True) -> None:
+        self.detail = detail
+        self._advance_prevails = advance_prevails
+        self.has_colleges = bool(detail.colleges)
+        self.advance = tuple(count for count in detail.counts if count.counted_as in ADVANCE_CHANNELS)
+        self.counts: dict[CountGroup, VoteTally] = {
+            (count.college, count.counted_as): count.tally
+            for count in detail.counts
+            if count.counted_as not in ADVANCE_CHANNELS
+        }
+        self.is_changed = False
+        self.baseline = self.typed_counts()  # the saved counts that are being edited
+        self.voters: Electorate
+        self.update_presence(snapshot)
+
+    def merge_edits_from(self, previous: VoteCountEntryModel) -> None:
+        """Apply the unsaved edits of a previous entry for the same vote on top of the saved counts."""
+        counts = merge_edited_counts(previous.baseline, previous.typed_counts(), self.baseline)
+        self.counts, self.is_changed = {(count.college, count.counted_as): count.tally for count in counts}, True
+
+    def update_presence(self, snapshot: PresenceSnapshot) -> None:
+        """Update the electorate from current attendance. Members who already voted stay in it."""
+        voted = {row.party_id: row.way for row in self.detail.voters if row.party_id in self.detail.cast}
+        recused = [row.party_id for row in self.detail.resolution.recused]
+        self.voters = build_electorate(snapshot, recused, voted, self._advance_prevails)
+
+    @property
+    def has_breakdown(self) -> bool:
+        """Return whether the counts are entered by college or participation mode, not as totals."""
+        return self.has_colleges or any(group != UNGROUPED for group in self.counts)
+
+    @property
+    def is_begun(self) -> bool:
+        """Return whether any vote was cast, including in advance or in an earlier round."""
+        detail = self.detail
+        return bool(self.tally().total or detail.cast or detail.resolution.earlier)
+
+    @property
+    def is_secret(self) -> bool:
+        """Return whether the vote is by secret or electronic ballot."""
+        return self.detail.resolution.method in (VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)
+
+    @property
+    def hides_partial_result(self) -> bool:
+        """Return whether a secret vote between proposals is still being counted."""
+        resolution = self.detail.resolution
+        is_short = self.tally().total < self.voters.votes or bool(
+            find_missing_grades(resolution.stage, self._all_counts())
+        )
+        return (
+            self.is_secret
+            and resolution.state is ResolutionState.OPEN
+            and bool(resolution.stage.tally_keys)
+            and is_short
+        )
+
+    def votes_present(self, college: str = "") -> int:
+        """Return the number of votes that may be cast, in total or in one college."""
+        return self.voters.count_college_votes(college) if college else self.voters.votes
+
+    def college_tally(self, college: str) -> VoteTally:
+        """Return the tally of a college (all colleges if empty), including advance votes."""
+        return sum((count.tally for count in self._all_counts() if college in ("", count.college)), VoteTally())
+
+    def _all_counts(self) -> tuple[GroupTally, ...]:
+        return (*self.typed_counts(), *self.advance)
+
+    def tally(self, group: CountGroup | None = None) -> VoteTally:
+        """Return the typed tally of one group, or the overall tally including advance votes."""
+        if group is not None:
+            return self.counts.get(group, VoteTally())
+        typed = sum(self.counts.values(), VoteTally())
+        return sum((count.tally for count in self.advance), typed)
+
+    def set_count(self, choice: BallotChoice | str, votes: int, group: CountGroup = UNGROUPED) -> None:
+        """Set the count of a choice. Entering a total discards the breakdown, and vice versa."""
+        if group == UNGROUPED:
+            self.counts = {key: tally for key, tally in self.counts.items() if key == UNGROUPED}
+        else:
+            self.counts.pop(UNGROUPED, None)
+        self.counts[group] = self.tally(group).with_votes(choice, max(0, min(votes, MAX_VOTE_COUNT)))
+        self.is_changed = True
+
+    def fill_remainder(self, choice: BallotChoice | str, group: CountGroup = UNGROUPED) -> None:
+        """Assign all uncounted votes to a choice; for a grade, those that its proposal still lacks."""
+        if self.has_breakdown and not self.has_colleges:
+            self.counts = {UNGROUPED: sum(self.counts.values(), VoteTally())}
+        stage, college_total = self.detail.resolution.stage, self.college_tally(group[0])
+        counted = college_total.total
+        if stage.voting_method is VotingMethod.MENTIONS and not isinstance(choice, BallotChoice):
+            counted += sum(stage.get_profile(college_total, choice[0])) - college_total.expressed
+        self.set_count(choice, self.votes_present(group[0]) - counted + self.tally(group).get_votes(choice), group)
+
+    def typed_counts(self) -> tuple[GroupTally, ...]:
+        """Return the counts to save, without the advance votes."""
+        return tuple(
+            GroupTally(tally=tally, counted_as=counted_as, college=college)
+            for (college, counted_as), tally in self.counts.items()
+        )
+
+    def compute_preview(self, casting: BallotChoice | None = None) -> VoteResultPreview:
+        """Compute the result that would be proclaimed, and any obstacle; ``casting`` is the chair's vote."""
+        tally, present = self.tally(), self.voters.votes
+        detail, resolution = self.detail, self.detail.resolution
+        scales = replace(detail.scales, bases=self.voters.bases)
+        try:
+            decision = decide_stage(
+                resolution.stage, self._all_counts(), scales, casting or detail.casting, resolution.settled
+            )
+        except UserError:  # The reason is in ``detail.obstacle``.
+            decision = None
+        difference = present - tally.total
+        obstacle, needs_explanation, mismatch = "", False, find_missing_grades(resolution.stage, self._all_counts())
+        if detail.obstacle is not None and detail.obstacle[0] == TOO_MANY_IN_FILE:
+            obstacle = translate_reason(detail.obstacle)
+        elif difference < 0:
+            obstacle = ngettext(
+                "{count} vote too many for {present} present: count again.",
+                "{count} votes too many for {present} present: count again.",
+                -difference,
+                present=present,
+            )
+        elif mismatch is not None:
+            obstacle = translate_reason(mismatch)
+        elif difference > 0:
+            obstacle, needs_explanation = _format_missing_votes(difference), True
+        elif self.detail.obstacle is not None and not self.is_changed and self.detail.needs_explanation:
+            obstacle, needs_explanation = translate_reason(self.detail.obstacle), True
+        elif decision is None and self.detail.obstacle is not None:
+            obstacle = translate_reason(self.detail.obstacle)
+        elif decision is not None and decision.awaits_casting and decision.ranking is None:
+            obstacle = _("As many votes for as against: say what the chair votes.")
+        return VoteResultPreview(
+            tally=tally,
+            present=present,
+            difference=difference,
+            decision=decision,
+            obstacle=obstacle,
+            needs_explanation=needs_explanation,
+            advance_votes=sum(map(self.voters.count_channel_votes, ADVANCE_CHANNELS)),
+            awaits_tie=decision is not None and decision.ranking is not None and decision.awaits_casting,
+        )
+
+
+def _format_missing_votes(difference: int) -> str:
+    return ngettext(
+        "{count} vote present is not counted: count it, or say why.",
+        "{count} votes present are not counted: count them, or say why.",
+        difference,
+    )
+
+
+def translate_reason(reason: tuple[str, Mapping[str, object]]) -> str:
+    """Format a ``(message, values)`` reason in the user's language."""
+    message, values = reason
+    return str(UserError(message, **values))

@@ -1,0 +1,399 @@
+"""Show the sidebar list of upcoming and past meetings, with its search field and filters."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QKeyEvent, QPainter, QResizeEvent
+from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
+from secretariat.core.routes import ObjectivesRoute, ProjectsRoute
+from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
+from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
+from secretariat.features.meetings.rows import MeetingRow
+from secretariat.features.meetings.ui import labels_and_status_pills
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.table_column import TableColumn
+
+WIDTH = 304
+LINE_ROLE = int(Qt.ItemDataRole.UserRole)
+_ROW_HEIGHT, _HEADING_HEIGHT = 49, 28
+
+MeetingListItem = MeetingRow | str
+
+
+class MeetingListModel(QAbstractListModel):
+    """Hold section headings (strings) and meetings in a single column."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.lines: tuple[MeetingListItem, ...] = ()
+        self.today = date.min
+
+    def replace(self, lines: Sequence[MeetingListItem], today: date) -> None:
+        """Reset the model with new headings and meetings, and today's date."""
+        self.beginResetModel()
+        self.lines, self.today = tuple(lines), today
+        self.endResetModel()
+
+    def rowCount(self, parent: QModelIndex | QPersistentModelIndex = QModelIndex()) -> int:
+        return 0 if parent.isValid() else len(self.lines)
+
+    def data(self, index: QModelIndex | QPersistentModelIndex, role: int = int(Qt.ItemDataRole.DisplayRole)) -> Any:
+        """Return the heading or meeting for `LINE_ROLE`, or its text for display and screen readers."""
+        item = self.lines[index.row()]
+        if role == LINE_ROLE:
+            return item
+        if role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.AccessibleTextRole):
+            if isinstance(item, str):
+                return item
+            pill = labels_and_status_pills.build_list_pill(item, self.today)
+            parts = (
+                format_short_day_month(item.held_on, self.today),
+                labels_and_status_pills.format_short_title(item),
+                labels_and_status_pills.format_list_subtitle(item),
+            )
+            return ", ".join((*parts, pill.text) if pill else parts)
+        return None
+
+    def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
+        """Make meetings selectable and headings inert."""
+        if isinstance(self.lines[index.row()], str):
+            return Qt.ItemFlag.NoItemFlags
+        return Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable
+
+
+class MeetingDelegate(QStyledItemDelegate):
+    """Paint a meeting row: date, title, second line and status pill."""
+
+    def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
+        is_heading = isinstance(index.data(LINE_ROLE), str)
+        return QSize(WIDTH, theme.current().px(_HEADING_HEIGHT if is_heading else _ROW_HEIGHT))
+
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        """Paint a section heading, or a meeting's date, title, subtitle and status pill."""
+        item, box, look = index.data(LINE_ROLE), option.rect, theme.current()
+        if isinstance(item, str):
+            painter.fillRect(box, look.color("window"))
+            painter.setFont(look.font("small", 600))
+            painter.setPen(look.color("text2"))
+            painter.drawText(box.adjusted(16, 0, -8, 0), int(Qt.AlignmentFlag.AlignVCenter), item)
+            return
+        is_selected = bool(option.state & QStyle.StateFlag.State_Selected)
+        is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
+        painter.fillRect(box, look.color("selected" if is_selected else "hover" if is_hovered else "surface"))
+        if is_selected:
+            painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
+        model = index.model()
+        today = model.today if isinstance(model, MeetingListModel) else date.min
+        self.paint_date(painter, item.held_on, today, box, is_selected)
+        pill = labels_and_status_pills.build_list_pill(item, today)
+        right = box.right() - 12
+        if pill is not None:
+            size, ratio = badge_and_gauge_painting.pill_size(pill, True), painter.device().devicePixelRatioF()
+            right -= size.width()
+            painter.drawPixmap(
+                QPoint(right, box.bottom() - 6 - size.height()), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
+            )
+            right -= 6
+        title, small = look.font("bodyb" if is_selected else "bodym"), look.font("small")
+        left, half = box.left() + 62, box.height() // 2
+        painter.setFont(title)
+        painter.setPen(look.color("text"))
+        text_rect = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
+        elided = QFontMetrics(title).elidedText(
+            labels_and_status_pills.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
+        )
+        painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
+        painter.setFont(small)
+        painter.setPen(look.color("text2"))
+        text_rect = QRect(left, box.top() + half, right - left, half - 5)
+        elided = QFontMetrics(small).elidedText(
+            labels_and_status_pills.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
+        )
+        painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
+
+    @staticmethod
+    def paint_date(painter: QPainter, day: date, today: date, box: QRect, is_selected: bool) -> None:
+        """Paint the day above the month, and the year below them if it differs from that of ``today``."""
+        look = theme.current()
+        number, _gap, month = format_short_day_month(day).partition("\u00a0")
+        year = "" if day.year == today.year else str(day.year)
+        lines = [(number, "sub", 4), (month, "caption" if year else "small", 3)]
+        if year:
+            lines.append((year, "caption", 3))
+        margin = 3 if year else 6
+        parts, top = sum(part for *_line, part in lines), box.top() + margin
+        for text, font, part in lines:
+            height = (box.height() - 2 * margin) * part // parts
+            painter.setFont(look.font(font))
+            painter.setPen(look.color("accent_text" if is_selected else "text" if font == "sub" else "text2"))
+            flags = int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextDontClip)
+            painter.drawText(QRect(box.left() + 12, top, 42, height), flags, text)
+            top += height
+
+
+NARROW_WIDTH = 240
+
+
+class _MeetingListView(QListView):
+    item_activated = Signal(object)
+    edit_requested = Signal()
+    menu_requested = Signal(QPoint)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.item_activated.emit(self.currentIndex().data(LINE_ROLE))
+        elif event.key() == Qt.Key.Key_F2:
+            self.edit_requested.emit()
+        elif event.key() == Qt.Key.Key_Menu:
+            self.menu_requested.emit(self.viewport().mapToGlobal(self.visualRect(self.currentIndex()).center()))
+        else:
+            super().keyPressEvent(event)
+
+
+class MeetingList(QFrame):
+    """List the meetings, with links to the committees, decisions, minute book, projects and objectives.
+
+    ``chosen`` emits the meeting to show, or None if the list is empty. ``clicked`` also fires for the current meeting.
+    """
+
+    chosen = Signal(object)
+    clicked = Signal(object)
+    entered = Signal(object)
+    create_requested = Signal()
+    edit_requested = Signal()
+    committees_requested = Signal()
+    decisions_requested = Signal()
+    minute_book_requested = Signal()
+    route_requested = Signal(object)
+    menu_requested = Signal(QPoint)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "surface")
+        self.setMinimumWidth(NARROW_WIDTH)
+        self.setMaximumWidth(WIDTH)
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Expanding)
+        self._rows: tuple[MeetingRow, ...] = ()
+        self._today = date.min
+        self._search_texts: Mapping[int, str] = {}
+        self._kind: str = ""
+        self._is_resetting = False
+        self.search = SearchField(_("Meeting, resolution…"))
+        self.create_button = icon_button(
+            "plus", _("New meeting"), on=self.create_requested.emit, kind="primary", key="Ctrl+N"
+        )
+        self.chips = ChipBar()
+        self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
+        self.chips.add_state("assembly", _("GM"))
+        self.chips.add_state("board", pgettext("short", "Board"))
+        self.others = self.chips.add_field("other", _("Others"))
+        self._model = MeetingListModel()
+        self.view = _MeetingListView()
+        self.view.setModel(self._model)
+        self.view.setItemDelegate(MeetingDelegate(self.view))
+        self.view.setFrameShape(QFrame.Shape.NoFrame)
+        self.view.setMouseTracking(True)
+        self.view.setVerticalScrollMode(QListView.ScrollMode.ScrollPerPixel)
+        self.view.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        self.view.setAccessibleName(_("Meetings"))
+        self.empty = EmptyState("meeting", "")
+        self.committees = button(_("Bodies and mandates"), "link", icon="people", on=self.committees_requested.emit)
+        top = Panel("surface", margins=(12, 12, 12, 12), spacing=0)
+        top.add(row(self.search, self.create_button))
+        filters = Panel("surface", margins=(12, 8, 8, 7), spacing=0)
+        filters.add(row(self.chips, None))
+        foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)
+        self.decisions = button(_("Decisions"), "link", on=self.decisions_requested.emit)
+        self.minute_book_button = button(
+            pgettext("short", "Register of minutes"), "link", on=self.minute_book_requested.emit
+        )
+        self.minute_book_button.setAccessibleName(_("Register of minutes"))
+        self.minute_book_button.setToolTip(_("Register of minutes"))
+        self.projects = button(
+            _("Projects"), "link", on=lambda: self.route_requested.emit(ProjectsRoute()), tip=_("Labelled projects")
+        )
+        self.objectives = button(
+            _("Objectives"),
+            "link",
+            on=lambda: self.route_requested.emit(ObjectivesRoute()),
+            tip=_("Objectives and actions"),
+        )
+        foot.add(
+            row(self.committees, None),
+            row(self.decisions, 12, self.minute_book_button, None),
+            row(self.projects, 12, self.objectives, None),
+        )
+        content = Panel("surface", margins=(0,), spacing=0)
+        content.add(top, divider_line(), filters)
+        holder = Panel("surface", margins=(0,))
+        holder.add(None, self.empty, None)
+        self._middle = make_stack(self.view, holder)
+        content.add((self._middle, 1), divider_line(), foot)
+        self.setLayout(row((content, 1), divider_line(vertical=True), spacing=0))
+        self._connect_signals()
+
+    def _connect_signals(self) -> None:
+        self.search.searched.connect(lambda _text: self._apply_filters())
+        self.search.list_focus_requested.connect(self.view.setFocus)
+        self.chips.chosen.connect(self._choose_chip)
+        self.others.clicked.connect(self._open_others)
+        self.others.removed.connect(lambda: self._choose_chip("all"))
+        self.view.item_activated.connect(self.entered)
+        self.view.edit_requested.connect(self.edit_requested)
+        self.view.menu_requested.connect(self.menu_requested)
+        self.view.clicked.connect(lambda index: self.clicked.emit(index.data(LINE_ROLE)))
+        self.view.doubleClicked.connect(lambda index: self.entered.emit(index.data(LINE_ROLE)))
+        self.view.customContextMenuRequested.connect(
+            lambda position: self.menu_requested.emit(self.view.viewport().mapToGlobal(position))
+        )
+        self.view.selectionModel().currentChanged.connect(self._on_current_changed)
+
+    def sizeHint(self) -> QSize:
+        return QSize(WIDTH, super().sizeHint().height())
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the "other" filter chip when the list is narrow."""
+        super().resizeEvent(event)
+        # Hide the least used filter when the list is narrow.
+        self.chips.show_field("other", self.width() >= WIDTH)
+
+    def show_rows(
+        self,
+        rows: Sequence[MeetingRow],
+        today: date,
+        keep_id: int | None,
+        search_texts: Mapping[int, str] | None = None,
+    ) -> None:
+        """Replace the listed meetings and select ``keep_id``, else the current meeting, else the first one.
+
+        ``search_texts`` maps meeting ids to further text that the search matches.
+        """
+        self._rows, self._today, self._search_texts = tuple(rows), today, search_texts or {}
+        self._apply_filters(keep_id)
+
+    def shown_rows(self) -> tuple[MeetingRow, ...]:
+        """Return the meetings that pass the search and filters, without the headings."""
+        return tuple(meeting for meeting in self._model.lines if not isinstance(meeting, str))
+
+    def current(self) -> MeetingRow | None:
+        """Return the selected meeting, if any."""
+        item = self.view.currentIndex().data(LINE_ROLE)
+        return item if isinstance(item, MeetingRow) else None
+
+    def select_meeting(self, meeting_id: int | None) -> bool:
+        """Select a meeting. Return False if it is not listed."""
+        for index, item in enumerate(self._model.lines):
+            if isinstance(item, MeetingRow) and item.id == meeting_id:
+                self.view.setCurrentIndex(self._model.index(index))
+                return True
+        return False
+
+    def clear_filters(self) -> None:
+        """Clear the search and the filter chips."""
+        self.search.clear()
+        self._choose_chip("all")
+
+    def _apply_filters(self, keep_id: int | None = None) -> None:
+        current = self.current()
+        wanted = keep_id if keep_id is not None else current.id if current else None
+        query = self.search.text()
+        kind = self._kind or self.chips.current()
+        matches = [
+            meeting
+            for meeting in self._rows
+            if (
+                kind in ("all", "")
+                or kind in (labels_and_status_pills.get_filter_key(meeting.kind), meeting.kind.value)
+            )
+            and (
+                matches_search_key(query, meeting.search_key)
+                or matches_full_text_key(query, self._search_texts.get(meeting.id, ""))
+            )
+        ]
+        lines: list[MeetingListItem] = []
+        for title, is_past in ((_("Coming"), False), (_("Past"), True)):
+            part = [meeting for meeting in matches if meeting.is_past is is_past]
+            lines += [title, *part] if part else []
+        self._is_resetting = True
+        self._model.replace(lines, self._today)
+        self._is_resetting = False
+        self._middle.setCurrentIndex(0 if lines else 1)
+        if not lines:
+            self._update_empty_state()
+            self.chosen.emit(None)
+        elif not self.select_meeting(wanted):
+            self.select_meeting(matches[0].id)
+
+    def _update_empty_state(self) -> None:
+        if self._rows:
+            clear = button(_("Show all meetings"), on=self.clear_filters)
+            self.empty.set_texts(_("No meeting matches"), _("Change the search or the filter."))
+            self.empty.suggest_similar_names(
+                self.search.text(), (meeting.title for meeting in self._rows), self.search.setText
+            )
+            self.empty.set_actions([clear])
+        else:
+            self.empty.set_texts(_("No meeting"), _("Create the first one: an assembly, a board meeting…"))
+            self.empty.set_actions([button(_("New meeting"), on=self.create_requested.emit)])
+
+    def _choose_chip(self, key: str) -> None:
+        self._kind = ""
+        self.others.set_value("")
+        if self.chips.current() != key and key in ("all", "assembly", "board"):
+            self.chips.chip(key).setChecked(True)
+        self._apply_filters()
+
+    def _open_others(self) -> None:
+        menu = PlainMenu(self)
+        for kind in (MeetingKind.BUREAU, MeetingKind.COMMISSION):
+            menu.addAction(_(MEETING_KIND_LABELS[kind])).triggered.connect(partial(self._choose_kind, kind.value))
+        self.others.open_menu(menu)
+
+    def _choose_kind(self, kind: str, _checked: bool = False) -> None:
+        self._kind = kind
+        self.others.set_value(_(MEETING_KIND_LABELS[MeetingKind(kind)]))
+        self._apply_filters()
+
+    def _on_current_changed(self, current: QModelIndex, _previous: QModelIndex) -> None:
+        item = current.data(LINE_ROLE)
+        if not self._is_resetting and isinstance(item, MeetingRow):
+            self.chosen.emit(item)
+
+
+def build_meeting_list_columns() -> tuple[TableColumn, ...]:
+    """Build the columns used to export or print the list of meetings."""
+    return (
+        TableColumn(key="reference", title=lambda: _("Reference"), width=110),
+        TableColumn(key="title", title=lambda: _("Title"), width=240),
+        TableColumn(
+            key="day",
+            title=lambda: _("Day"),
+            text=lambda row: format_short_date(row.held_on),
+            value=lambda row: row.held_on,
+            width=80,
+        ),
+        TableColumn(key="hour", title=lambda: _("Hour"), text=lambda row: format_time(row.starts), width=70),
+        TableColumn(key="place", title=lambda: _("Place"), width=200),
+        TableColumn(
+            key="minutes",
+            title=lambda: _("Minutes"),
+            text=lambda row: labels_and_status_pills.format_minutes_state(row.minutes_state),
+            width=130,
+        ),
+    )

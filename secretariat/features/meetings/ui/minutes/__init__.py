@@ -1,0 +1,1 @@
+"""Provide the editor of minutes."""

@@ -1,0 +1,335 @@
+"""Show pop-ups at the cursor of the minutes editor: speaker names, additions, formatting and corrections."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from datetime import datetime
+from functools import partial
+from typing import Any, NamedTuple
+
+from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRectF, QSize, Qt
+from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCursor, QTextDocument
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
+from secretariat.features.meetings.ui.markdown_text_editor import ENTER
+from secretariat.features.meetings.ui.minutes.background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
+from secretariat.features.meetings.ui.minutes.markdown import MarkdownRun
+from secretariat.features.meetings.ui.minutes.text_block_io import get_char_format
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.widgets.basic_controls import KeyCap, button, row
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.text_list import TextList
+
+_WORD = re.compile(r"[^\W\d_]+$")
+_SLASH = re.compile(r"(?:^|\s)/$")
+
+
+class MinutesSuggestion(NamedTuple):
+    """Hold one entry of a suggestion list. An entry without ``icon`` is a person; ``cap`` is its shortcut."""
+
+    text: str
+    take: Callable[[], object]
+    detail: str = ""
+    icon: str = ""
+    cap: str = ""
+
+
+class _MinutesSuggestionDelegate(QStyledItemDelegate):
+    def __init__(self, owner: MinutesSuggestionList) -> None:
+        super().__init__(owner)
+        self._owner = owner
+
+    def sizeHint(self, _option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(0, theme.current().px(32 if self._owner.suggestions[index.row()].icon else 40))
+
+    def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
+        look, suggestion, box = theme.current(), self._owner.suggestions[index.row()], QRectF(option.rect)
+        is_current = bool(option.state & QStyle.StateFlag.State_Selected) and self._owner.should_highlight_current()
+        painter.save()
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        if is_current or option.state & QStyle.StateFlag.State_MouseOver:
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(look.color("selected" if is_current else "hover"))
+            painter.drawRoundedRect(box, 6, 6)
+        ratio, size = self._owner.devicePixelRatioF(), look.px(16 if suggestion.icon else 28)
+        picture = (
+            icon_pixmap(suggestion.icon, "text2", size, ratio)
+            if suggestion.icon
+            else badge_and_gauge_painting.avatar_pixmap(suggestion.text, size, ratio)
+        )
+        painter.drawPixmap(round(box.left()) + 8, round(box.center().y() - size / 2), picture)
+        text_rect = box.adjusted(size + 18, 0, -8, 0)
+        if cap := suggestion.cap or (pgettext("key", "Enter") if is_current else ""):
+            painter.setFont(look.font("caption"))
+            width = painter.fontMetrics().horizontalAdvance(cap) + 12
+            key = QRectF(
+                text_rect.right() - width + 0.5, round(box.center().y()) - look.px(9) + 0.5, width, look.px(18) - 1
+            )
+            painter.setPen(QPen(look.color("border_strong"), 1))
+            painter.setBrush(Qt.BrushStyle.NoBrush)
+            painter.drawRoundedRect(key, 4, 4)
+            painter.setPen(look.color("text2"))
+            painter.drawText(key, int(Qt.AlignmentFlag.AlignCenter), cap)
+            text_rect.setRight(key.left() - 8)
+        shift = look.px(8) if suggestion.detail else 0
+        for text, step, colour, y_offset in (
+            (suggestion.text, "body" if suggestion.icon else "bodym", "text", -shift),
+            (suggestion.detail, "small", "text2", shift),
+        ):
+            painter.setFont(look.font(step))
+            painter.setPen(look.color(colour))
+            elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(text_rect.width()))
+            painter.drawText(text_rect.translated(0, y_offset), int(Qt.AlignmentFlag.AlignVCenter), elided)
+        painter.restore()
+
+
+class MinutesSuggestionList(TextList):
+    """List suggestions that a click or Enter activates. The widget is as tall as its rows."""
+
+    def __init__(self, name: str, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.suggestions: Sequence[MinutesSuggestion] = ()
+        self.setAccessibleName(name)
+        self.setItemDelegate(_MinutesSuggestionDelegate(self))
+        self.setMouseTracking(True)
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.clicked.connect(self.activate_current)
+
+    def show_suggestions(self, suggestions: Sequence[MinutesSuggestion]) -> None:
+        self.suggestions = suggestions
+        self.set_texts([" · ".join(filter(None, (suggestion.text, suggestion.detail))) for suggestion in suggestions])
+        self.setCurrentRow(0)
+        self.ensurePolished()
+        self.setFixedHeight(sum(map(self.sizeHintForRow, range(len(suggestions)))) + 2 * self.frameWidth())
+
+    def should_highlight_current(self) -> bool:
+        """Return whether key presses act on the current row, which is then highlighted."""
+        return self.hasFocus() or self.focusPolicy() == Qt.FocusPolicy.NoFocus
+
+    def activate_current(self, _index: object = None) -> None:
+        """Run the action of the current suggestion."""
+        if 0 <= self.currentRow() < len(self.suggestions):
+            self.suggestions[self.currentRow()].take()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Apply the current suggestion on Enter or Space."""
+        if event.key() in (*ENTER, Qt.Key.Key_Space) and not event.isAutoRepeat():
+            self.activate_current()
+        else:
+            super().keyPressEvent(event)
+
+
+class MinutesCompleter(QObject):
+    """Suggest speakers after three letters of a name, and additions after « / ». Escape closes the list.
+
+    ``hour`` returns the meeting time at the cursor; ``correction`` returns the label of the button that corrects the
+    fact under the cursor.
+    """
+
+    def __init__(
+        self, text: MinutesTextEdit, *, hour: Callable[[], datetime | None], correct: Callable[[], object]
+    ) -> None:
+        super().__init__(text)
+        self._text, self._hour = text, hour
+        self.speakers = SpeakerIndex()
+        self.additions: Sequence[MinutesSuggestion] = ()
+        self.correction: Callable[[], str] = str
+        self._is_typing = self._is_slash = False
+        self._list_position = 0
+        self._name_end_position: int | None = None
+        self.list = MinutesSuggestionList(_("Proposals"), text)
+        self.list.setProperty("popup", True)
+        self.list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.correct = button("", "quiet", icon="edit", compact=True, on=correct)
+        self._key = KeyCap("F2")
+        self.fact_bar = self._build_toolbar(
+            self.correct,
+            self._key,
+            button(_("Write below"), "quiet", icon="plus", compact=True, on=text.prepare_insertion),
+            KeyCap("Enter"),
+        )
+        self.format_bar = self._build_toolbar(
+            button(_("Bold"), "quiet", compact=True, on=text.toggle_bold, tip=_("Bold (Ctrl+B)")),
+            button(_("Italic"), "quiet", compact=True, on=text.toggle_italic, tip=_("Italic (Ctrl+I)")),
+            button(_("Bullets"), "quiet", icon="list", compact=True, on=text.toggle_list),
+            button(_("Table"), "quiet", icon="table", compact=True, on=text.insert_table),
+        )
+        self.list.hide()
+        text.key_filter = self._handle_key
+        text.installEventFilter(self)
+        text.edited.connect(self._update_suggestions)
+        for signal in (text.cursorPositionChanged, text.selectionChanged, text.verticalScrollBar().valueChanged):
+            signal.connect(self._update_popups)
+
+    def _build_toolbar(self, *parts: QWidget) -> Panel:
+        toolbar = Panel("card", margins=(3, 2, 6, 2), parent=self._text)
+        toolbar.add(row(*parts, spacing=2))
+        for widget in parts:
+            # every button has a shortcut; the text keeps the focus
+            widget.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        toolbar.hide()
+        return toolbar
+
+    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Hide the pop-ups on focus loss or resize, and treat input method text as typing."""
+        if event.type() in (QEvent.Type.FocusOut, QEvent.Type.Resize):
+            for widget in (self.list, self.fact_bar, self.format_bar):
+                widget.hide()
+        elif isinstance(event, QInputMethodEvent):  # e.g. an accent typed with a dead key
+            self._add_space_after_name(event.commitString())
+            self._is_typing = True
+        return False
+
+    def _add_space_after_name(self, typed: str) -> None:
+        """Insert a space before a word typed right after a completed speaker name, but not before punctuation."""
+        cursor = self._text.textCursor()
+        is_after_name = cursor.position() == self._name_end_position and not cursor.hasSelection()
+        if typed:
+            self._name_end_position = None
+            if is_after_name and (typed[0].isalnum() or typed[0] in "(«"):
+                cursor.insertText(" ", get_char_format())
+
+    def _handle_key(self, event: QKeyEvent) -> bool:
+        key, popup = event.key(), self.list
+        self._add_space_after_name(event.text())
+        # open the paragraph after a fact first, so that this does not count as typing
+        if event.text() == "/":
+            self._text.prepare_insertion()
+        self._is_typing = key == Qt.Key.Key_Backspace or (bool(event.text()) and event.text().isprintable())
+        if popup.isHidden():
+            return False
+        letter = f"/ {event.text().upper()}"
+        chosen = next(
+            (suggestion for suggestion in popup.suggestions if self._is_slash and suggestion.cap == letter), None
+        )
+        if chosen is not None:
+            chosen.take()
+        elif key in ENTER:
+            popup.activate_current()
+        elif key in (Qt.Key.Key_Down, Qt.Key.Key_Up):
+            popup.setCurrentRow((popup.currentRow() + (1 if key == Qt.Key.Key_Down else -1)) % popup.count())
+        elif key == Qt.Key.Key_Escape:
+            popup.hide()
+        else:
+            return False
+        return True
+
+    def _update_suggestions(self) -> None:
+        is_typing, self._is_typing = self._is_typing, False
+        cursor = self._text.textCursor()
+        line, offset = cursor.block().text(), cursor.positionInBlock()
+        suggestions: list[MinutesSuggestion] = []
+        self._is_slash = is_typing and _SLASH.search(line[:offset]) is not None
+        if self._is_slash:
+            suggestions = [addition._replace(take=partial(self._run_addition, addition)) for addition in self.additions]
+        elif (
+            is_typing
+            and not line[offset : offset + 1].isalpha()
+            and (word := _WORD.search(line[max(0, offset - 40) : offset]))
+        ):
+            hour = self._hour() if self.speakers.search(word[0], None) else None
+            suggestions = [
+                MinutesSuggestion(
+                    speaker.name,
+                    partial(self._insert_speaker, speaker, len(word[0])),
+                    _format_speaker_detail(speaker, hour),
+                )
+                for speaker in self.speakers.search(word[0], hour)
+            ]
+        self._show_list(suggestions)
+
+    def show_choices(self, suggestions: Sequence[MinutesSuggestion], width: int) -> None:
+        """Show a list of suggestions at the cursor for the user to choose from."""
+        self._is_slash = False
+        self._show_list(suggestions, width)
+
+    def _show_list(self, suggestions: Sequence[MinutesSuggestion], width: int = 320) -> None:
+        """Show the list under the cursor, or above it if there is no space. Hide the list if it is empty."""
+        if not suggestions:
+            self.list.hide()
+            return
+        text, popup = self._text, self.list
+        self._list_position = text.textCursor().position()
+        popup.show_suggestions(suggestions)
+        popup.setFixedWidth(min(theme.current().px(width), text.width() - 16))
+        line = text.cursorRect().translated(text.viewport().pos())
+        below = line.bottom() + 8
+        top = below if below + popup.height() <= text.height() else max(0, line.top() - 8 - popup.height())
+        popup.move(max(0, min(line.left() - 24, text.width() - popup.width() - 16)), top)
+        popup.show()
+        popup.raise_()
+
+    def _select_typed_prefix(self, count: int) -> QTextCursor:
+        self._is_typing = False
+        self.list.hide()
+        cursor = self._text.textCursor()
+        cursor.movePosition(QTextCursor.MoveOperation.PreviousCharacter, QTextCursor.MoveMode.KeepAnchor, count)
+        return cursor
+
+    def _run_addition(self, suggestion: MinutesSuggestion) -> None:
+        self._select_typed_prefix(1).removeSelectedText()
+        suggestion.take()
+
+    def _insert_speaker(self, speaker: Speaker, prefix_length: int) -> None:
+        """Replace the typed prefix with the speaker's name, e.g. « **Mme Toumi** (Cap Horizon Études) ».
+
+        The organisation is added only at the first mention.
+        """
+        cursor, document = self._select_typed_prefix(prefix_length), self._text.document()
+        full_mention = f"{speaker.short_name} ({speaker.organisation})".replace("\u00a0", " ")
+        flags = QTextDocument.FindFlag.FindBackward | QTextDocument.FindFlag.FindCaseSensitively
+        is_first = bool(speaker.organisation) and document.find(full_mention, cursor.selectionStart(), flags).isNull()
+        cursor.beginEditBlock()
+        cursor.insertText(speaker.short_name, get_char_format(MarkdownRun("", is_bold=True)))
+        cursor.insertText(f" ({speaker.organisation})" if is_first else "", get_char_format())
+        cursor.endEditBlock()
+        self._text.setTextCursor(cursor)
+        self._text.setCurrentCharFormat(get_char_format())
+        self._name_end_position = cursor.position()
+
+    def _update_popups(self, _value: int = 0) -> None:
+        """Move the toolbars to the cursor, and hide the suggestion list if the cursor has moved."""
+        text = self._text
+        cursor, is_open = text.textCursor(), text.hasFocus() and not text.isReadOnly()
+        if cursor.position() != self._list_position:
+            self.list.hide()
+        has_marks = is_open and cursor.hasSelection() and text.is_in_free_text()
+        has_fact = is_open and not cursor.hasSelection() and text.current_fact() is not None
+        if has_marks:
+            cursor.setPosition(cursor.selectionStart())
+            self._move_toolbar(self.format_bar, text.cursorRect(cursor).topLeft())
+        if has_fact:
+            self.correct.setText(caption := self.correction())
+            for widget in (self.correct, self._key):
+                widget.setVisible(bool(caption))
+            self.fact_bar.adjustSize()
+            top = round(get_block_rect(text, find_fact_bounds(cursor.block())[0]).top())
+            right = text.viewport().width() - theme.current().px(RIGHT_MARGIN)
+            self._move_toolbar(
+                self.fact_bar, QPoint(right - self.fact_bar.width(), max(top, self.fact_bar.height() + 4))
+            )
+            has_fact = text.viewport().rect().intersects(text.cursorRect())
+        self.format_bar.setVisible(has_marks)
+        self.fact_bar.setVisible(has_fact)
+
+    def _move_toolbar(self, bar: Panel, above: QPoint) -> None:
+        bar.adjustSize()
+        position = above + self._text.viewport().pos()
+        top = position.y() - bar.height() - 4
+        bar.move(min(position.x(), self._text.width() - bar.width() - 16), top if top >= 0 else position.y() + 28)
+
+
+def _format_speaker_detail(speaker: Speaker, hour: datetime | None) -> str:
+    mode_labels = {
+        ParticipationMode.ROOM: _("in the room"),
+        ParticipationMode.REMOTE: _("by video"),
+        None: _("not there at this hour"),
+    }
+    return " · ".join(filter(None, (speaker.organisation, mode_labels[speaker.get_mode_at(hour)])))

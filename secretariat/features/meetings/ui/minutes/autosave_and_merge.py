@@ -1,0 +1,157 @@
+"""Save minutes at each typing pause, and merge the edits of other workstations paragraph by paragraph."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.core.errors import UserError
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import TextMergeResult, merge_texts
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
+
+PAUSE_MS = 500
+
+
+class MinutesAutosaver(QObject):
+    """Synchronize the minutes of one meeting between the editor and the database.
+
+    Text that cannot be saved is stored as a local draft. ``changed`` fires when ``text`` differs from the editor's or
+    was saved; ``conflict_detected`` emits a paragraph that both sides changed.
+    """
+
+    changed = Signal()
+    conflict_detected = Signal(object)
+
+    def __init__(
+        self, context: UiContext, meeting_id: int, get_editor_text: Callable[[], str], parent: QObject
+    ) -> None:
+        super().__init__(parent)
+        self._context, self._app, self._meeting_id = context, context.opened, meeting_id
+        self._get_editor_text = get_editor_text
+        self._draft_name = f"minutes:{meeting_id}"
+        self.saved_text: str | None = None  # the last text read from the database
+        self._text = self._displayed_text = ""
+        self._is_edited = self.needs_save = self.has_failed = False
+        self._job: Job | None = None
+        self._last_request_id = 0
+        self._save_timer = make_debounce_timer(self, PAUSE_MS, self.save_now)
+
+    @property
+    def text(self) -> str:
+        """Return the current text, including unsaved edits."""
+        if self._is_edited:
+            typed, self._is_edited = self._get_editor_text(), False
+            if typed != self._displayed_text:
+                self._text, self._displayed_text, self.needs_save = typed, typed, True
+        return self._text
+
+    @property
+    def is_busy(self) -> bool:
+        """Return whether some typed text is not yet saved to the database."""
+        return self._is_edited or self.needs_save or self._job is not None
+
+    def set_displayed_text(self, text: str) -> None:
+        """Record the text as the editor displays it with the current facts, so that it does not count as an edit."""
+        self._displayed_text = text
+
+    def mark_edited(self) -> None:
+        """Flag the text as edited and restart the autosave timer."""
+        self._is_edited = True
+        self._save_timer.start()
+
+    def replace(self, text: str) -> None:
+        """Replace the whole text and save it at once."""
+        self._text, self._is_edited, self.needs_save = text, False, True
+        self.changed.emit()
+        self.save_now()
+
+    def merge_saved_text(self, saved_text: str) -> None:
+        """Merge the text read from the database with local edits or, on the first call, with a stored draft.
+
+        The text is ignored during a save, whose result brings the merged text.
+        """
+        if self.saved_text is None:
+            self.saved_text = self._text = saved_text
+            if (draft := self._context.drafts.get(self._draft_name)) is not None:
+                self._apply_merge(
+                    merge_texts(
+                        draft.get(ORIGINAL_VALUES_KEY, {}).get("body", saved_text), draft.get("body", ""), saved_text
+                    )
+                )
+                self.needs_save = True
+                self._save_timer.start()
+        elif self._job is None and saved_text != self.saved_text:
+            local_text = self.text
+            self._apply_merge(
+                merge_texts(self.saved_text, local_text, saved_text)
+                if self.needs_save
+                else TextMergeResult(text=saved_text)
+            )
+            self.saved_text = saved_text
+        self.changed.emit()
+
+    def save_now(self) -> None:
+        """Start saving the unsaved edits in the background, unless a save is already running."""
+        self._save_timer.stop()
+        sent, before = self.text, self.saved_text
+        if before is None or self._job is not None:
+            return
+        if not self.needs_save:
+            self.changed.emit()
+            return
+        self.needs_save, self._last_request_id = False, self._last_request_id + 1
+        request_id, writing = self._last_request_id, self._app.minutes
+
+        def work(_progress: object) -> TextMergeResult | None:
+            # Skip outdated requests: « Try again » on one would restore an older text.
+            return writing.save_text(self._meeting_id, before, sent) if request_id == self._last_request_id else None
+
+        self._job = act(
+            self._context, work, on_done=partial(self._on_saved, sent), on_refused=self._on_error, owner=self
+        )
+        self._job.ended.connect(self._on_job_ended)
+
+    def save_with_draft(self) -> None:
+        """Store unsaved text as a local draft, so that it survives an exit or a crash, and start saving it."""
+        self._store_draft()
+        self.save_now()
+
+    def _store_draft(self) -> None:
+        text = self.text
+        if self.saved_text is not None and self.is_busy:
+            self._context.drafts.save(self._draft_name, {"body": text, ORIGINAL_VALUES_KEY: {"body": self.saved_text}})
+
+    def _apply_merge(self, merged: TextMergeResult) -> None:
+        self._text = merged.text
+        for conflict in merged.conflicts:
+            self.conflict_detected.emit(conflict)
+
+    def _on_saved(self, sent: str, saved: TextMergeResult | None) -> None:
+        if saved is None:
+            return
+        self._job, self.has_failed = None, False
+        merged = merge_texts(sent, self.text, saved.text)
+        self.saved_text, self.needs_save = saved.text, merged.text != saved.text
+        self._apply_merge(TextMergeResult(text=merged.text, conflicts=(*saved.conflicts, *merged.conflicts)))
+        if not self.needs_save:
+            self._context.drafts.discard(self._draft_name)
+        elif self._context.drafts.get(self._draft_name) is not None:
+            self._store_draft()
+        self.changed.emit()
+        if self.needs_save and not self._save_timer.isActive():
+            self.save_now()
+
+    def _on_error(self, error: UserError) -> None:
+        self._context.notify(str(error), kind="warning")
+
+    def _on_job_ended(self) -> None:
+        if self._job is not None and self._job is self.sender():  # the job ended without a result
+            self._job, self.needs_save, self.has_failed = None, True, True
+            self._store_draft()
+            self.changed.emit()

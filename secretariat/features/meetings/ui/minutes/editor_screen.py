@@ -1,0 +1,359 @@
+"""Show the editor of a meeting's minutes with its outline and its list of missing items (decision 049)."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QHideEvent, QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_long_date, format_time
+from secretariat.core.progress import Progress
+from secretariat.db.change_feed import Changes
+from secretariat.features.meetings.minutes.rows import MinutesEditorData
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
+    ParagraphConflict,
+    join_paragraphs,
+    split_paragraphs,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    parse_fact_reference,
+    restore_fact_references,
+    sync_fact_references,
+)
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
+from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.text import OF_MEETING
+from secretariat.features.meetings.ui.minutes.autosave_and_merge import MinutesAutosaver
+from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
+from secretariat.features.meetings.ui.minutes.header import MinutesHeader
+from secretariat.features.meetings.ui.minutes.markdown import MarkdownLine, join_run_texts, parse_markdown_paragraph
+from secretariat.features.meetings.ui.minutes.missing_item_navigation import MissingItemNavigator
+from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
+    MinutesOutline,
+    MissingItemsPanel,
+    format_missing_count,
+)
+from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.icons import set_icon
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    button,
+    column,
+    divider_line,
+    icon_button,
+    make_stack,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1200
+_MAX_QUOTE_LENGTH = 90  # characters
+
+
+def is_minutes_only_change(changes: Changes) -> bool:
+    """Return whether a change touched only the ``minutes`` table."""
+    return changes.tables.keys() == {"minutes"}
+
+
+class MinutesView(Panel):
+    """Edit the minutes of a meeting, saving at each typing pause and when the page is left.
+
+    ``left`` fires when the user goes back to the meeting. ``step_requested`` emits another view of the meeting in which
+    something must be corrected.
+    """
+
+    left = Signal()
+    step_requested = Signal(object)
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__("window", margins=(0,), spacing=0, parent=parent)
+        self._context, self._app = context, context.opened
+        self.detail: MeetingDetail | None = None
+        self.autosaver: MinutesAutosaver | None = None
+        self._page: MinutesEditorData | None = None
+        self._row: MinutesRow | None = None
+        self._conflicts: list[ParagraphConflict] = []
+        self._open_panel: QWidget | None = None  # the side panel shown when the view is too narrow for both
+        self.text = MinutesTextEdit()
+        self.actions_ = MinutesFactActions(context, self.text, self.save_now)
+        self.top, self.signed = MinutesHeader(context, self), SignedMinutesPanel(context, self)
+        self.workflow = self.top.workflow
+        self.outline, self.missing = MinutesOutline(self.text), MissingItemsPanel()
+        self.guide = MissingItemNavigator(context, self)
+        self.outline_button = button(
+            _("Plan"), icon="list", on=lambda: self.show_side_panel(self.outline, may_close=True)
+        )
+        self.side_button = button("", icon="alert", on=lambda: self.show_side_panel(self._side, may_close=True))
+        self._key = KeyCap("F4")
+        for widget in (self.outline_button, self.side_button, self._key):
+            self.top.tools.addWidget(widget)
+        self.begin = button(_("Begin"), "primary", icon="edit", on=self._begin)
+        empty = EmptyState("note", _("No sitting is recorded."), _("Write the minutes from the agenda."), (self.begin,))
+        self.detached_strip = ResultStrip("info", "")
+        self.follow_button = button(_("Follow what is recorded"), compact=True, on=self._begin)
+        self.detached_strip.add_action(self.follow_button)
+        self.conflict_strip = ResultStrip("warn", "")
+        self.keep_mine = button(_("Keep mine"), compact=True, on=lambda: self._resolve_conflict(is_mine=True))
+        self.take_theirs = button(_("Take the other"), compact=True, on=lambda: self._resolve_conflict(is_mine=False))
+        for widget in (
+            self.keep_mine,
+            self.take_theirs,
+            icon_button("x", _("Keep both"), on=self._resolve_conflict, compact=True),
+        ):
+            self.conflict_strip.add_action(widget)
+        self._middle = make_stack(self.text, make_centred_panel(empty, "window"))
+        self._left = wrap_layout(row((self.outline, 1), divider_line(vertical=True), spacing=0))
+        self._side = wrap_layout(row(divider_line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
+        middle = column(self.detached_strip, self.conflict_strip, (self._middle, 1), spacing=0)
+        self.add(self.top, divider_line(), (row(self._left, (middle, 1), self._side, spacing=0), 1))
+        self._facts_query, self._text_query = LiveQuery(self, context), LiveQuery(self, context)
+        self._facts_query.is_already_shown = is_minutes_only_change
+        self.top.left.connect(self.left)
+        self.top.missing_requested.connect(self.guide.go_first)
+        self.outline.section_activated.connect(self.show_side_panel)
+        self.text.edited.connect(self._on_edited)
+        QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.save_now)
+        theme.current().changed.connect(self._lay_out)
+
+    # Called by the meetings page
+
+    def open_meeting(self, detail: MeetingDetail) -> None:
+        """Show or refresh the minutes of a meeting, first saving any text typed for another meeting."""
+        is_other, self.detail = self.detail is None or self.detail.id != detail.id, detail
+        self.top.open_meeting(detail)
+        self.signed.open_meeting(detail)
+        if is_other:
+            if self.autosaver is not None:
+                self.autosaver.save_with_draft()
+                self.autosaver.changed.disconnect(self._refresh)
+                self.autosaver.conflict_detected.disconnect(self._on_conflict)
+            self._page, self._row, self._conflicts, self._open_panel = None, None, [], None
+            self.text.reset()
+            self.guide.reset()
+            self.autosaver = MinutesAutosaver(self._context, detail.id, self.text.body, self)
+            self.autosaver.changed.connect(self._refresh)
+            self.autosaver.conflict_detected.connect(self._on_conflict)
+            self._text_query.set_query(lambda app: app.meetings.minutes(detail.id), self._on_minutes_loaded)
+            self._facts_query.set_query(lambda app: app.minutes.page(detail.id), self._show_facts)
+        self._lay_out()
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        """Return the state of the minutes as last loaded."""
+        detail = self._page.live_meeting.meeting if self._page is not None else self.detail
+        return detail.minutes_state if detail is not None else MinutesState.NONE
+
+    def save_now(self) -> None:
+        """Save the typed text without waiting for the autosave delay."""
+        if self.autosaver is not None:
+            self.autosaver.save_now()
+
+    def keep_draft(self) -> None:
+        """Store unsaved text as a local draft, so that it survives an exit, and start saving it."""
+        if self.autosaver is not None:
+            self.autosaver.save_with_draft()
+
+    def export(self) -> None:
+        """Save the minutes as PDF and offer to open the file. Signed minutes use their archived PDF."""
+        detail = self.detail
+        if detail is None:
+            return
+        self.save_now()
+        name = _("Minutes {reference}", reference=detail.reference)
+        target = self._context.ask_save(
+            self, _("Export as PDF"), f"{detail.today.isoformat()} {name}.pdf", get_pdf_file_types()
+        )
+        if target is None:
+            return
+
+        def work(progress: Progress) -> Path:
+            self._app.minute_book.print_minutes(detail.id, target, progress)
+            return target
+
+        def done(path: Path) -> None:
+            notify_file_saved(self._context, self, _("“{name}” saved", name=path.name), path)
+
+        act(self._context, work, on_done=done, owner=self, title=_("Minutes"))
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the visible widgets that F6 cycles through."""
+        return [widget for widget in (self.top, self._left, self._middle, self._side) if widget.isVisible()]
+
+    # Loading
+
+    def _on_minutes_loaded(self, minutes: MinutesRow) -> None:
+        before, self._row = self._row, minutes
+        if before is not None and (before.chaired_by, before.secretary) != (minutes.chaired_by, minutes.secretary):
+            self._facts_query.refresh()
+        assert self.autosaver is not None
+        self.autosaver.merge_saved_text(minutes.body)
+
+    def _show_facts(self, page: MinutesEditorData) -> None:
+        self._page = page
+        self._refresh()
+
+    def _refresh(self) -> None:
+        page, autosaver = self._page, self.autosaver
+        if page is None or autosaver is None or autosaver.saved_text is None:
+            return
+        meeting, is_signed = page.live_meeting.meeting, self.minutes_state in LOCKED_MINUTES
+        is_locked = is_signed or self._app.store.is_read_only
+        body = autosaver.saved_text if is_signed else autosaver.text
+        has_fact_links = is_linked_to_facts(page.facts, body)
+        displayed_body = (
+            sync_fact_references(body, page.entries)
+            if has_fact_links
+            else restore_fact_references(body, page.entries)
+            if is_signed
+            else body
+        )
+        titles = (
+            _("Minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+            " · ".join((page.facts.association, format_long_date(meeting.held_on), meeting.reference)),
+        )
+        self.text.show_text(displayed_body, page.entries, titles, is_locked=is_locked)
+        autosaver.set_displayed_text(self.text.body())
+        is_empty = not displayed_body.strip() and self.minutes_state is MinutesState.NONE
+        was_empty = self._middle.currentIndex() == 1
+        self._middle.setCurrentIndex(int(is_empty))
+        self.begin.setEnabled(not is_locked)
+        if was_empty != is_empty:
+            self.take_focus()
+        is_detached = not (has_fact_links or is_locked or is_empty)
+        self.detached_strip.set_result(
+            "info", _("This text does not follow the corrections of the sitting.") if is_detached else ""
+        )
+        self.missing.show_additions(
+            () if is_empty else self.actions_.show_page(page, is_linked_to_facts=has_fact_links)
+        )
+        self.guide.show_page(page, body, is_checked=not (is_signed or is_empty))
+        self._show_conflict()
+        self._update_save_status()
+        self._lay_out()
+
+    def _on_edited(self) -> None:
+        if self.autosaver is not None:
+            self.autosaver.mark_edited()
+
+    def _update_save_status(self) -> None:
+        assert self.autosaver is not None
+        saved_at = self._row.saved_at if self._row is not None else None
+        if self.text.isReadOnly():
+            self.outline.set_save_status(_("Text locked"), "lock")
+        elif self.autosaver.has_failed:
+            self.outline.set_save_status(_("Kept on this computer only"), "alert")
+        else:
+            self.outline.set_save_status(
+                _("Saved at {hour}", hour=format_time(self._context.to_local_time(saved_at).time())) if saved_at else ""
+            )
+
+    def _begin(self) -> None:
+        if self.detail is not None:
+            self.save_now()
+            act(self._context, partial(self._write_from_facts, self.detail.id), owner=self)
+
+    def _write_from_facts(self, meeting_id: int, _progress: Progress) -> None:
+        self._app.minutes.begin_minutes(meeting_id)
+
+    # Conflicts between workstations
+
+    def _on_conflict(self, conflict: ParagraphConflict) -> None:
+        self._conflicts.append(conflict)
+
+    def _show_conflict(self) -> None:
+        """Ask about the first conflicting paragraph whose colleague's version is still in the text."""
+        parts = split_paragraphs(self.text.body()) if self._conflicts and not self.text.isReadOnly() else []
+        self._conflicts = [conflict for conflict in self._conflicts if conflict.theirs in parts[:-1]]
+        if not self._conflicts:
+            self.conflict_strip.set_result("warn", "")
+            return
+        text = " ".join(
+            join_run_texts(part.runs)
+            for part in parse_markdown_paragraph(self._conflicts[0].theirs)
+            if isinstance(part, MarkdownLine)
+        )
+        quoted = text if len(text) <= _MAX_QUOTE_LENGTH else f"{text[:_MAX_QUOTE_LENGTH].rstrip()}…"
+        self.conflict_strip.set_result(
+            "warn", _("A colleague changed the same paragraph."), _("Above yours stands: “{text}”", text=quoted)
+        )
+
+    def _resolve_conflict(self, *, is_mine: bool | None = None) -> None:
+        if self._conflicts and self.autosaver is not None:
+            conflict, parts = self._conflicts.pop(0), split_paragraphs(self.text.body())
+            if is_mine is not None and conflict.theirs in parts[:-1]:
+                index = parts.index(conflict.theirs) + (not is_mine)
+                parts[index] = parts[index] if parse_fact_reference(parts[index]) else ""
+                self.autosaver.replace(join_paragraphs(parts))
+        self._show_conflict()
+        self.text.setFocus()
+
+    # Layout
+
+    def take_focus(self) -> None:
+        """Focus the text, or the « Begin » button if the minutes are empty."""
+        (self.begin if self._middle.currentIndex() else self.text).setFocus()
+
+    def show_side_panel(self, part: QWidget | None = None, *, may_close: bool = False) -> None:
+        """Choose the panel shown beside the text in a narrow view: the outline, the missing items or none.
+
+        With ``may_close``, a panel that is already open is closed.
+        """
+        part = self._side if part is self.missing else part
+        self._open_panel = None if may_close and part is self._open_panel else part
+        self._lay_out()
+        if may_close:
+            (self.outline.lines.setFocus if self._open_panel is self.outline else self.take_focus)()
+
+    def _lay_out(self) -> None:
+        look, is_signed = theme.current(), self.minutes_state in LOCKED_MINUTES
+        is_wide, is_begun = self.width() >= look.px(_WIDE), self._middle.currentIndex() == 0
+        self._left.setFixedWidth(look.px(_OUTLINE_WIDTH) + 1)
+        self._side.setFixedWidth(look.px(_SIDE_WIDTH) + 1)
+        self._left.setVisible(is_begun and (is_wide or self._open_panel is self.outline))
+        self._side.setVisible(is_begun and (is_wide or self._open_panel is self._side))
+        self.missing.setVisible(not is_signed)
+        self.signed.setVisible(is_signed)
+        self.top.set_narrow(not is_wide)
+        count = len(self.guide.missing)
+        self.side_button.setText(_("What comes next") if is_signed else format_missing_count(count))
+        set_icon(self.side_button, "alert" if count else "checkcircle")
+        for widget, is_shown in ((self.outline_button, True), (self.side_button, True), (self._key, bool(count))):
+            set_shown(widget, is_shown and is_begun and not is_wide)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._lay_out()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Hide the bar that offers to return to the minutes."""
+        super().showEvent(event)
+        self.guide.hide_return_bar()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        """Save the draft of the minutes."""
+        super().hideEvent(event)
+        self.keep_draft()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Close the collapsible side panel on Escape, or leave the editor if none is open."""
+        if event.key() != Qt.Key.Key_Escape:
+            super().keyPressEvent(event)
+        elif self._open_panel is not None and self.outline_button.isVisible():
+            self.show_side_panel()
+            self.take_focus()
+        else:
+            self.left.emit()

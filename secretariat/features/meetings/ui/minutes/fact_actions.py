@@ -1,0 +1,304 @@
+"""Add a meeting fact at the cursor of the minutes editor, or correct the fact under the cursor."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date, datetime, timedelta
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from PySide6.QtCore import QObject
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.routes import LiveMeetingRoute
+from secretariat.features.meetings.minutes.commands import WriteResolution
+from secretariat.features.meetings.minutes.rows import MinutesEditorData
+from secretariat.features.meetings.minutes.rules.completeness_checks import (
+    MinutesCheck,
+    MinutesFixTarget,
+    is_for_or_against,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntry,
+    MinutesEntryKind,
+    find_position_after,
+)
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    AnnexFact,
+    ElectionFact,
+    NoteFact,
+    PauseFact,
+    ResolutionFact,
+)
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
+from secretariat.features.meetings.ui.minutes import vote_count_corrections as counts
+from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
+from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+
+_JUST_AFTER = timedelta(milliseconds=1)
+_STANDARD_SENTENCES = (
+    N_("The floor is given to those present."),
+    N_("No question is asked."),
+    N_("Nobody asking for the floor any more, the text is put to the vote."),
+    N_("This information is noted."),
+    N_("This item is put off to the next meeting."),
+)
+_FIELD_BY_MISSING_ITEM = {
+    "who chaired": "chaired_by",
+    "who kept the minutes": "secretary",
+    "the tellers of the election": "tellers",
+    "the place of the meeting": "room",
+    "the hour of the closing": "closed_at",
+}
+
+
+class MinutesFactActions(QObject):
+    """Offer the additions and corrections available at the cursor of the minutes editor.
+
+    ``save`` is called before each action, so that the typed text is stored before the fact is inserted.
+    """
+
+    def __init__(self, context: UiContext, text: MinutesTextEdit, save: Callable[[], object]) -> None:
+        super().__init__(text)
+        self._context, self._text, self._save = context, text, save
+        self.page: MinutesEditorData | None = None
+        self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
+        self.suggestions.correction = lambda: (
+            _("Correct in the sitting") if self._build_correction_suggestions() else ""
+        )
+
+    def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
+        """Set the facts to work on and return the additions that can be inserted into the text."""
+        self.page, self.suggestions.speakers = page, page.speakers
+        is_closed, state = page.live_meeting.closed_at is not None, page.live_meeting.meeting.state
+        is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
+        has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
+        additions = [
+            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
+            for letter, text, icon, call, is_offered in (
+                ("M", _("Text changed in the sitting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
+                ("P", _("Arrival or departure"), "user", facts.open_movement_dialog, is_linked_to_facts and is_closed),
+                ("V", _("Forgotten vote"), "vote", self._add_vote, is_linked_to_facts and is_held),
+                ("S", _("Suspension"), "pause", facts.open_pause_dialog, is_linked_to_facts and is_closed),
+                ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
+                ("T", _("Standard text"), "list", self._add_sentence, True),
+                ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
+            )
+            if is_offered and not self._text.isReadOnly()
+        ]
+        self.suggestions.additions = additions
+        return additions
+
+    def _compute_cursor_time(self) -> datetime | None:
+        if self.page is None or self.page.live_meeting.opened_at is None:
+            return None
+        before = self._text.find_preceding_facts()
+        instant = (before[-1].instant if before else None) or self.page.live_meeting.opened_at
+        return min(instant + _JUST_AFTER, self.page.live_meeting.closed_at or instant + _JUST_AFTER)
+
+    def _save_and_locate_cursor(self) -> facts.MinutesLocation:
+        page = self.page
+        assert page is not None
+        self._save()
+        meeting, position = page.live_meeting.meeting, self._text.capture_position()
+        starts_at = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
+        last = next(
+            (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
+        )
+        return facts.MinutesLocation(
+            context=self._context,
+            parent=self._text,
+            page=page,
+            at=self._compute_cursor_time() or self._compute_time_after_last_fact() or starts_at,
+            item_id=last.item_id if last else None,
+            spot=find_position_after(position.paragraphs[: position.rank + 1]),
+        )
+
+    def _compute_time_after_last_fact(self) -> datetime | None:
+        before = self._text.find_preceding_facts()
+        return before[-1].instant + _JUST_AFTER if before and before[-1].instant else None
+
+    def _run_at_cursor(self, call: Callable[[facts.MinutesLocation], object]) -> None:
+        self._text.setFocus()
+        call(self._save_and_locate_cursor())
+
+    def _choose(self, suggestions: list[MinutesSuggestion], width: int = 380) -> None:
+        """Let the user pick one of the suggestions, or run it directly if there is only one."""
+
+        def activate(suggestion: MinutesSuggestion) -> None:
+            self.suggestions.list.hide()
+            suggestion.take()
+
+        if len(suggestions) == 1:
+            suggestions[0].take()
+        else:
+            self._text.ensureCursorVisible()
+            self.suggestions.show_choices(
+                [suggestion._replace(take=partial(activate, suggestion)) for suggestion in suggestions], width
+            )
+
+    def _find_item_resolutions(self, location: facts.MinutesLocation) -> list[ResolutionFact]:
+        """Return the resolutions of the agenda item that holds the cursor."""
+        return [
+            resolution
+            for item in location.page.facts.all_items
+            if (item.id or None) == location.item_id
+            for resolution in item.resolutions
+        ]
+
+    def _add_amendment(self, location: facts.MinutesLocation) -> None:
+        resolutions = self._find_item_resolutions(location) or [
+            resolution for item in location.page.facts.all_items for resolution in item.resolutions
+        ]
+        self._choose(
+            [
+                MinutesSuggestion(
+                    votes.format_resolution_label(resolution),
+                    partial(votes.open_resolution_text_dialog, location, resolution, is_changed=True),
+                    icon="edit",
+                )
+                for resolution in resolutions
+            ]
+        )
+
+    def _add_vote(self, location: facts.MinutesLocation) -> None:
+        unvoted = [
+            resolution
+            for resolution in self._find_item_resolutions(location)
+            if resolution.tally is None and is_for_or_against(resolution)
+        ]
+        suggestions = [
+            MinutesSuggestion(
+                votes.format_resolution_label(resolution),
+                partial(votes.open_vote_count_dialog, location, resolution),
+                icon="vote",
+            )
+            for resolution in unvoted
+        ]
+        self._choose(
+            [
+                *suggestions,
+                MinutesSuggestion(_("Another text"), partial(votes.open_vote_count_dialog, location), icon="plus"),
+            ]
+        )
+
+    def _add_sentence(self, location: facts.MinutesLocation) -> None:
+        meeting = location.page.live_meeting.meeting
+        usual = [
+            get_standard_resolution_text(item.subject, meeting.kind)
+            for item in meeting.agenda
+            if item.id == location.item_id
+        ]
+        texts = (*(() if self._find_item_resolutions(location) else filter(None, usual)), *map(_, _STANDARD_SENTENCES))
+        self._choose(
+            [MinutesSuggestion(sentence, partial(self._insert_sentence, sentence), icon="list") for sentence in texts],
+            560,
+        )
+
+    def _insert_sentence(self, sentence: str) -> None:
+        self._text.prepare_insertion()
+        cursor = self._text.textCursor()
+        before = cursor.block().text()[: cursor.positionInBlock()]
+        self._text.insertPlainText(f" {sentence}" if before[-1:].strip() else sentence)
+
+    def correct_current_fact(self) -> None:
+        """Offer the corrections available for the fact under the cursor."""
+        if suggestions := self._build_correction_suggestions():
+            self._choose(suggestions)
+
+    def _build_correction_suggestions(self) -> list[MinutesSuggestion]:
+        entry, page = self._text.current_fact(), self.page
+        if entry is None or page is None or self._text.isReadOnly():
+            return []
+        return [
+            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon="edit")
+            for text, call in self._list_corrections(entry, page)
+        ]
+
+    def _list_corrections(
+        self, entry: MinutesEntry, page: MinutesEditorData
+    ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
+        fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
+        if isinstance(fact, ResolutionFact):
+            corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
+                (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
+            ]
+            if fact.text and not fact.presented_text:
+                corrections.append(
+                    (
+                        _("Text changed in the sitting"),
+                        partial(votes.open_resolution_text_dialog, fact=fact, is_changed=True),
+                    )
+                )
+            return corrections if is_open else [*corrections, *counts.iter_resolution_corrections(fact)]
+        if isinstance(fact, ElectionFact):
+            return list(counts.iter_election_corrections(fact))
+        if isinstance(fact, NoteFact):
+            return [("", partial(facts.open_note_dialog, note_id=fact.id))]
+        if isinstance(fact, AnnexFact):
+            return [("", partial(facts.open_annex_title_dialog, annex=fact))]
+        if entry.kind is MinutesEntryKind.ANNEXES:
+            return [(annex.title, partial(facts.open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
+        if entry.kind in (MinutesEntryKind.OPENING, MinutesEntryKind.END):
+            return [
+                (
+                    "",
+                    partial(
+                        facts.open_opening_dialog, focus_key="closed_at" if entry.kind is MinutesEntryKind.END else ""
+                    ),
+                )
+            ]
+        if entry.kind in (MinutesEntryKind.MOVEMENT, MinutesEntryKind.PAUSE) and is_open:
+            return [("", lambda location: self._context.go_to(LiveMeetingRoute(location.meeting_id)))]
+        if isinstance(fact, PauseFact):
+            return [("", partial(facts.open_pause_dialog, pause_id=fact.id))]
+        if entry.kind is MinutesEntryKind.MOVEMENT:
+            return [("", partial(facts.open_movement_dialog, movement_id=int(entry.key.split()[1])))]
+        if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.closed_at is not None:
+            return [
+                (_("Arrival or departure"), facts.open_missed_checkin_dialog),
+                (_("Observer"), facts.open_observer_dialog),
+            ]
+        return []
+
+    def open_fix(self, check: MinutesCheck) -> None:
+        """Open the dialog or page that supplies the item reported missing by ``check``."""
+        location = self._save_and_locate_cursor()
+        matches = (
+            resolution
+            for item in location.page.facts.all_items
+            for resolution in item.resolutions
+            if resolution.id == check.subject_id
+        )
+        if check.goal is MinutesFixTarget.OPENING:
+            facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(check.reason[0], ""))
+        elif check.goal is MinutesFixTarget.CONVOCATION:
+            facts.open_convocation_dialog(location)
+        elif check.goal is MinutesFixTarget.MANDATES:
+            votes.open_mandate_end_dialog(
+                location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None
+            )
+        elif check.goal is MinutesFixTarget.RESOLUTION:
+            votes.open_resolution_text_dialog(location, next(matches))
+        elif (
+            fact := next(matches)
+        ).state is ResolutionState.OPEN or location.page.live_meeting.meeting.state is MeetingState.OPEN:
+            self._context.go_to(LiveMeetingRoute(location.meeting_id))
+        else:
+            votes.open_vote_count_dialog(location, fact)
+
+    def apply_default(self, check: MinutesCheck) -> None:
+        """Fill a missing item with its default: the standard resolution text or the usual mandate end date."""
+        writing, usual = self._context.opened.minutes, check.suggestion
+        self._save()
+        if isinstance(usual, date):
+            act(self._context, lambda _p: writing.set_mandate_end(check.subject_id, usual), owner=self)
+        elif usual:
+            command = WriteResolution(resolution_id=check.subject_id, text=usual)
+            act(self._context, lambda _p: writing.write_resolution(command), owner=self)

@@ -1,0 +1,367 @@
+"""Open the dialogs that add or correct arrivals, pauses, notes, officers, observers and annexes in minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import datetime, time
+from functools import partial
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense, find_nearest_datetime
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import name_key
+from secretariat.db.attachments import read_attachment_file
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.live_meeting.commands import TakeNote
+from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
+from secretariat.features.meetings.minutes.commands import (
+    AddAnnex,
+    CorrectMovement,
+    CorrectOpening,
+    CorrectPause,
+    RecordExternalConvocation,
+)
+from secretariat.features.meetings.minutes.rows import MinutesEditorData, get_opening_values
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
+from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
+from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
+    CONVOCATION_CHANNEL_PHRASES,
+    VERBAL_CONVOCATION_PHRASE,
+)
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.members.rules import Channel
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+
+_MOVEMENT_OPTIONS = {
+    "room": (MovementKind.ARRIVED, ParticipationMode.ROOM, N_("Arrives in the room")),
+    "remote": (MovementKind.ARRIVED, ParticipationMode.REMOTE, N_("Arrives by video")),
+    "left": (MovementKind.LEFT, ParticipationMode.ROOM, N_("Leaves the sitting")),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesLocation:
+    """Describe the cursor's location in the minutes for the fact dialogs.
+
+    ``at`` is the instant just after the preceding fact, and ``item_id`` is the enclosing agenda item.
+    """
+
+    context: UiContext
+    parent: QWidget
+    page: MinutesEditorData
+    at: datetime
+    item_id: int | None
+    spot: MinutesPosition | None
+
+    @property
+    def meeting_id(self) -> int:
+        return self.page.live_meeting.meeting.id
+
+    def to_local_time(self, at: datetime | None) -> time | None:
+        """Convert an instant to the time of day in the meeting's time zone, truncated to the minute."""
+        return (
+            at.astimezone(ZoneInfo(self.page.facts.time_zone)).time().replace(second=0, microsecond=0) if at else None
+        )
+
+    def to_instant(self, hour: time, near: datetime | None = None) -> datetime:
+        """Convert a local time of day to the instant closest to ``near``, by default to this location's instant."""
+        return find_nearest_datetime(hour, (near or self.at).astimezone(ZoneInfo(self.page.facts.time_zone)))
+
+    def build_dialog(self, title: str, subtitle: str = "", height: int = 300) -> FactDialog:
+        return FactDialog(self.context, self.parent, title, subtitle, height=height)
+
+    def build_draft_name(self, kind: str, number: int | None = None) -> str:
+        """Return the name under which the unsaved input of a fact dialog is stored."""
+        return f"fact:{self.meeting_id}:{kind}:{number or 0}"
+
+    def build_person_field(self) -> QLineEdit:
+        """Build a text field that completes the names of the meeting's possible speakers."""
+        field = QLineEdit()
+        field.setCompleter(make_completer([speaker.name for speaker in self.page.speakers.all], field, _("Proposals")))
+        return field
+
+    def resolve_full_name(self, key: str, typed: str) -> str:
+        """Expand a single word to the full name of the only matching speaker, e.g. « morel » to Camille Morel.
+
+        Other input is returned unchanged. Raises ``ValidationError`` on field ``key`` unless exactly one speaker
+        matches.
+        """
+        if not typed or len(typed.split()) > 1:
+            return typed
+        names = [speaker.name for speaker in self.page.speakers.all if name_key(typed) in speaker.search_words]
+        if len(names) != 1:
+            raise ValidationError({key: UserError(N_("Give the first name and the family name."))})
+        return names[0]
+
+
+def open_movement_dialog(location: MinutesLocation, movement_id: int | None = None) -> FactDialog:
+    """Open a dialog to add a forgotten arrival or departure, or to correct ``movement_id``."""
+    detail, writing = location.page.live_meeting, location.context.opened.minutes
+    existing = next((movement for movement in detail.movements if movement.id == movement_id), None)
+    people = {
+        f"{elector.name} ({elector.representative})" if elector.representative else elector.name: elector.party_id
+        for elector in detail.electors
+    }
+    dialog = location.build_dialog(
+        _("Arrival or departure"), _("The quorum of the votes that follow is counted again."), 340
+    )
+    name_field, movement_field = QLineEdit(), ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
+    name_field.setCompleter(make_completer(list(people), name_field, _("Proposals")))
+    dialog.form.add("who", _("Who"), name_field, required=True)
+    dialog.form.add("step", _("What happened"), movement_field, 7)
+    dialog.form.add("at", _("Hour"), TimeEdit(), 5, required=True)
+
+    def find_party_ids(typed: str) -> list[int]:
+        words = [name_key(word) for word in typed.split()]
+        matches = [party_id for name, party_id in people.items() if all(word in name_key(name) for word in words)]
+        return [people[typed]] if typed in people else matches
+
+    def preselect_movement(typed: str) -> None:
+        if existing is None and typed.strip() and len(ids := find_party_ids(typed)) == 1:
+            moment = detail.snapshot(location.at)
+            movement_field.set_value("left" if ids[0] in {*moment.present, *moment.guests} else "room")
+
+    def build_command(values: dict[str, Any]) -> CorrectMovement:
+        if len(ids := find_party_ids(values["who"])) != 1:
+            message = (
+                N_("Several people are called so: choose in the list.")
+                if ids
+                else N_("Nobody on the roll is called so.")
+            )
+            raise ValidationError({"who": UserError(message)})
+        kind, mode, _text = _MOVEMENT_OPTIONS[values["step"]]
+        return CorrectMovement(
+            meeting_id=location.meeting_id,
+            party_id=ids[0],
+            kind=kind,
+            mode=mode,
+            movement_id=movement_id,
+            at=location.to_instant(values["at"], existing.at if existing else None),
+            spot=None if existing else location.spot,
+        )
+
+    values: dict[str, Any] = {"at": location.to_local_time(existing.at if existing else location.at), "step": "room"}
+    if existing is not None:
+        values["who"] = next(
+            (name for name, party_id in people.items() if party_id == existing.party_id), existing.name
+        )
+        values["step"] = "left" if existing.kind is MovementKind.LEFT else existing.mode.value
+        dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_movement, existing.id))
+    name_field.textChanged.connect(preselect_movement)
+    return dialog.open_with(
+        location.build_draft_name("movement", movement_id),
+        values,
+        build_command,
+        writing.correct_movement,
+        "at" if existing else "who",
+    )
+
+
+def open_missed_checkin_dialog(location: MinutesLocation) -> FactDialog:
+    """Open a dialog to add a person who was present from the opening but was not checked in."""
+    return open_movement_dialog(replace(location, at=location.page.live_meeting.opened_at or location.at, spot=None))
+
+
+def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) -> FactDialog:
+    """Open a dialog to add a forgotten suspension of the meeting, or to correct ``pause_id``."""
+    writing = location.context.opened.minutes
+    existing = next((pause for pause in location.page.live_meeting.pauses if pause.id == pause_id), None)
+    start, end = (existing.from_at, existing.to_at) if existing else (location.at, None)
+    dialog = location.build_dialog(_("Suspension"), height=260)
+    dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6, required=True)
+    dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6, required=True)
+    if existing is not None:
+        dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_pause, existing.id))
+
+    def build_command(values: dict[str, Any]) -> CorrectPause:
+        return CorrectPause(
+            meeting_id=location.meeting_id,
+            pause_id=pause_id,
+            spot=None if existing else location.spot,
+            from_at=location.to_instant(values["from_at"], start),
+            to_at=location.to_instant(values["to_at"], end or start),
+        )
+
+    values = {"from_at": location.to_local_time(start), "to_at": location.to_local_time(end)}
+    return dialog.open_with(location.build_draft_name("pause", pause_id), values, build_command, writing.correct_pause)
+
+
+def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
+    """Open a dialog to edit or remove a note taken during the meeting."""
+    writing, note = (
+        location.context.opened.minutes,
+        next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id),
+    )
+    dialog = location.build_dialog(_("Note for the minutes"))
+    dialog.form.add("text", _("Text"), QPlainTextEdit(), required=True)
+    dialog.add_secondary_action(_("Remove the note"), partial(writing.delete_note, note_id))
+
+    def build_command(values: dict[str, Any]) -> TakeNote:
+        return TakeNote(meeting_id=location.meeting_id, note_id=note_id, text=values["text"], version=note.version)
+
+    return dialog.open_with(
+        location.build_draft_name("note", note_id), {"text": note.text}, build_command, writing.correct_note
+    )
+
+
+def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactDialog:
+    """Open a dialog to correct the meeting's officers, room, and opening and closing times."""
+    facts, detail = location.page.facts, location.page.live_meeting
+    initial_values, is_closed = get_opening_values(facts, detail), detail.closed_at is not None
+    dialog = location.build_dialog(_("Officers, place and hours"), height=400)
+    form = dialog.form
+    form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
+    form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
+    if detail.opened_at is not None:
+        form.add("tellers", _("Tellers"), QLineEdit())
+    form.add("room", _("Room"), QLineEdit(), 6)
+    if is_closed:
+        form.add("opened_at", _("Opened at"), TimeEdit(), 3, required=True)
+    if is_closed or detail.opened_at is None:
+        form.add("closed_at", _("Closed at"), TimeEdit(), 3, required=is_closed)
+
+    def build_command(values: dict[str, Any]) -> CorrectOpening:
+        return CorrectOpening(
+            meeting_id=location.meeting_id,
+            tellers=values.get("tellers", ""),
+            room=values["room"],
+            chaired_by=location.resolve_full_name("chaired_by", values["chaired_by"]),
+            secretary=location.resolve_full_name("secretary", values["secretary"]),
+            ends=values.get("closed_at"),
+            opened_at=location.to_instant(values["opened_at"], detail.opened_at) if is_closed else None,
+            closed_at=location.to_instant(values["closed_at"], detail.closed_at) if is_closed else None,
+            over=initial_values,
+        )
+
+    call = location.context.opened.minutes.correct_opening
+    return dialog.open_with(
+        location.build_draft_name("opening"),
+        initial_values,
+        build_command,
+        call,
+        focus_key if focus_key in form.fields else "",
+    )
+
+
+def open_convocation_dialog(location: MinutesLocation) -> FactDialog:
+    """Open a dialog to record when and how a meeting was convened outside this program."""
+    dialog = location.build_dialog(_("Convocation"), _("A sentence says it below the opening."), 270)
+    options = [
+        *((channel.value, _(text)) for channel, text in CONVOCATION_CHANNEL_PHRASES.items()),
+        ("mouth", _(VERBAL_CONVOCATION_PHRASE)),
+    ]
+    channel_field = ComboField([(None, _("To be chosen")), *options])
+    dialog.form.add(
+        "sent_on", _("Convened on"), DateEdit(DateTense.PAST, today=location.context.today), 6, required=True
+    )
+    dialog.form.add("way", _("Way of sending"), channel_field, 6)
+
+    def build_command(values: dict[str, Any]) -> RecordExternalConvocation:
+        if values["way"] is None:
+            raise ValidationError({"way": UserError(N_("Choose how the meeting was convened."))})
+        channel = None if values["way"] == "mouth" else Channel(values["way"])
+        return RecordExternalConvocation(meeting_id=location.meeting_id, sent_on=values["sent_on"], channel=channel)
+
+    day, call = (
+        min(location.page.facts.convened_on, default=None),
+        location.context.opened.minutes.record_external_convocation,
+    )
+    return dialog.open_with(
+        location.build_draft_name("convocation"), {"sent_on": day}, build_command, call, "way" if day else "sent_on"
+    )
+
+
+def open_observer_dialog(location: MinutesLocation) -> FactDialog:
+    """Open a dialog to add a person who attended without being on the roll."""
+    dialog = location.build_dialog(
+        _("Observer"), _("Named with those who attend without a vote; counts for no quorum."), 340
+    )
+    dialog.form.add("name", _("Name"), QLineEdit(), required=True)
+    dialog.form.add("title", _("Function"), QLineEdit(), 6)
+    dialog.form.add("organisation", _("Organisation"), QLineEdit(), 6)
+
+    def build_command(values: dict[str, Any]) -> RecordPresence:
+        return RecordPresence(meeting_id=location.meeting_id, presence=AttendanceStatus.PRESENT, **values)
+
+    return dialog.open_with(
+        location.build_draft_name("observer"), {}, build_command, location.context.opened.meetings.record_presence
+    )
+
+
+def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:
+    """Open a dialog to annex one of the meeting's documents, or another file, to the minutes.
+
+    If no document is left to annex, ask for a file directly and return None.
+    """
+    app, annexed_digests = location.context.opened, {annex.digest for annex in location.page.facts.annexes}
+    documents = {
+        document.id: document
+        for document in location.page.live_meeting.meeting.documents
+        if document.digest and document.digest not in annexed_digests
+    }
+    if not documents:
+        _annex_file(location)
+        return None
+    dialog = location.build_dialog(_("Annex"), height=260)
+    dialog.form.add(
+        "document", _("Document"), ComboField([(document.id, document.title) for document in documents.values()])
+    )
+
+    def choose_other_file() -> None:
+        dialog.reject()
+        _annex_file(location)
+
+    def add(document_id: int) -> None:
+        document = documents[document_id]
+        app.minutes.add_annex(
+            AddAnnex(
+                meeting_id=location.meeting_id,
+                title=document.title,
+                file_name=document.file_name,
+                spot=location.spot,
+                content=app.meetings.document_content(document.digest or ""),
+            )
+        )
+
+    dialog.footer.insertWidget(0, dialog.add_button(_("Another file…"), "quiet", icon="folder", on=choose_other_file))
+    return dialog.open_with(location.build_draft_name("annex"), {}, lambda values: values["document"], add)
+
+
+def _annex_file(location: MinutesLocation) -> None:
+    path: Path | None = location.context.ask_open(location.parent, _("Attach a file"), [(_("All files"), "*")])
+    if path is None:
+        return
+
+    def work(progress: Progress) -> int:
+        content, title = read_attachment_file(path, progress), path.stem.replace("_", " ").strip() or path.name
+        return location.context.opened.minutes.add_annex(
+            AddAnnex(
+                meeting_id=location.meeting_id, title=title, file_name=path.name, content=content, spot=location.spot
+            )
+        )
+
+    act(location.context, work, owner=location.parent)
+
+
+def open_annex_title_dialog(location: MinutesLocation, annex: AnnexFact) -> FactDialog:
+    """Open a dialog to rename or remove an annex."""
+    writing = location.context.opened.minutes
+    dialog = location.build_dialog(_("Annex"), annex.file_name, 270)
+    dialog.form.add("title", _("Title"), QLineEdit(), required=True)
+    dialog.add_secondary_action(_("Remove the annex"), partial(writing.remove_annex, annex.id))
+    rename: Callable[[str], None] = partial(writing.rename_annex, annex.id)
+    return dialog.open_with(
+        location.build_draft_name("annex", annex.id), {"title": annex.title}, lambda values: values["title"], rename
+    )

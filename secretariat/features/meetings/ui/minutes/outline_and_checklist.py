@@ -1,0 +1,334 @@
+"""Show the side panels of the minutes editor: the outline, the missing items and the possible additions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any, NamedTuple
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen, QTextCursor
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QPushButton,
+    QSizePolicy,
+    QStyle,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+    QWidget,
+)
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
+from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact
+from secretariat.features.meetings.ui.markdown_text_editor import ENTER
+from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
+from secretariat.features.meetings.ui.minutes.background_painting import BADGE_SIZE, paint_badge
+from secretariat.features.meetings.ui.minutes.markdown import MarkdownLine, join_run_texts
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.ui import theme
+from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.text_list import TextList
+
+_TOP = Qt.AlignmentFlag.AlignTop
+
+
+class MinutesOutlineSection(NamedTuple):
+    """Hold one outline entry: its number, title, start position and the keys of its facts."""
+
+    number: str
+    title: str
+    cursor: QTextCursor
+    keys: list[str]
+
+
+class _MinutesOutlineDelegate(QStyledItemDelegate):
+    def __init__(self, outline: MinutesOutline) -> None:
+        super().__init__(outline)
+        self._outline = outline
+
+    def sizeHint(self, _option: QStyleOptionViewItem, _index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(0, theme.current().px(32))
+
+    def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
+        look, section = theme.current(), self._outline.sections[index.row()]
+        box, is_current = (
+            QRectF(option.rect).adjusted(1, 1, -1, -1),
+            bool(option.state & QStyle.StateFlag.State_Selected),
+        )
+        painter.save()
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        if is_current:
+            painter.setPen(QPen(look.color("focus"), 2) if self._outline.lines.hasFocus() else QPen(Qt.PenStyle.NoPen))
+            painter.setBrush(look.color("selected"))
+            painter.drawRoundedRect(box, 6, 6)
+        number = min((badge for key in section.keys for badge in self._outline.numbers.get(key, ())), default=0)
+        if number:
+            paint_badge(painter, QPointF(box.right() - look.px(16), box.center().y()), number)
+        middle = int(Qt.AlignmentFlag.AlignVCenter)
+        painter.setPen(look.color("accent_text" if is_current else "text2"))
+        painter.setFont(look.font("small", 600))
+        painter.drawText(box.adjusted(7, 0, 0, 0), middle, section.number)
+        painter.setPen(look.color("accent_text" if is_current else "text"))
+        painter.setFont(look.font("bodyb" if is_current else "body"))
+        text_rect = box.adjusted(look.px(29), 0, -look.px(30 if number else 4), 0)
+        elided = painter.fontMetrics().elidedText(section.title, Qt.TextElideMode.ElideRight, int(text_rect.width()))
+        painter.drawText(text_rect, middle, elided)
+        painter.restore()
+
+
+class MinutesOutline(Panel):
+    """List the sections of the minutes and highlight the one in view.
+
+    ``section_activated`` fires when the user jumps to a section to edit it.
+    """
+
+    section_activated = Signal()
+
+    def __init__(self, text: MinutesTextEdit) -> None:
+        super().__init__("surface", margins=(12, 12, 12, 10), spacing=6)
+        self._text = text
+        self.sections: list[MinutesOutlineSection] = []
+        self.numbers: Mapping[str, tuple[int, ...]] = {}
+        self.lines = TextList()
+        self.lines.setAccessibleName(_("Plan"))
+        self.lines.setItemDelegate(_MinutesOutlineDelegate(self))
+        self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.sign, self.saved = ThemedIcon("clock", "text2", 14), ElidedLabel("", "small")
+        self.add(row(8, label(_("Plan"), "strong")), (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
+        self._is_syncing = False
+        self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
+        self.lines.clicked.connect(self._activate_section)
+        text.laid_out.connect(self._rebuild)
+        text.verticalScrollBar().valueChanged.connect(self._sync_with_scroll)
+
+    def set_save_status(self, text: str, icon: str = "clock") -> None:
+        """Show the save status of the minutes under the outline."""
+        if text != self.saved.whole_text():
+            self.saved.setText(text)
+        self.sign.set_picture(icon, "text2")
+        self.sign.setVisible(bool(text))
+
+    def show_numbers(self, numbers: Mapping[str, tuple[int, ...]]) -> None:
+        """Show the missing-item badges. ``numbers`` maps each fact key to its badge numbers."""
+        self.numbers = numbers
+        self.lines.viewport().update()
+
+    def _rebuild(self) -> None:
+        page, document = self._text.page, self._text.document()
+        names = {
+            MinutesEntryKind.DECISIONS: _("Decisions"),
+            MinutesEntryKind.CLOSING: _("Closing and signatures"),
+            MinutesEntryKind.ANNEXES: _("Annexes"),
+        }
+        sections = [MinutesOutlineSection("", _("Opening, attendance"), QTextCursor(document), [])]
+        for _source, span in page.read_paragraphs():
+            entry, number, title = page.entries.get(span.key), "", ""
+            if entry is not None and isinstance(entry.fact, ItemFact):
+                number, title = str(entry.fact.number or ""), entry.fact.title
+            elif entry is not None:
+                title = names.get(entry.kind, "")
+            elif isinstance(span.part, MarkdownLine) and span.part.heading in (1, 2):
+                title = join_run_texts(span.part.runs)
+                first, dot, rest = title.partition(". ")
+                number, title = (first, rest) if dot and first.isdigit() else ("", title)
+            if title:
+                sections.append(MinutesOutlineSection(number, title, QTextCursor(document.findBlock(span.start)), []))
+            sections[-1].keys.append(span.key)
+        self._is_syncing = True
+        self.sections = sections
+        self.lines.set_texts([f"{section.number} {section.title}".strip() for section in sections])
+        self._sync_with_scroll()
+
+    def _sync_with_scroll(self, _value: int = 0) -> None:
+        if (self.sections and not self.lines.hasFocus()) or self._is_syncing:
+            top, self._is_syncing = self._text.get_reading_position(), True
+            self.lines.setCurrentRow(max(0, sum(section.cursor.position() <= top for section in self.sections) - 1))
+        self._is_syncing = False
+
+    def _scroll_to_section(self, index: QModelIndex) -> None:
+        if not self._is_syncing and index.isValid():
+            self._text.scroll_to(QTextCursor(self.sections[index.row()].cursor))
+
+    def _activate_section(self, _index: object = None) -> None:
+        self._scroll_to_section(self.lines.currentIndex())
+        self._text.setFocus()
+        self.section_activated.emit()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Go to the selected section on Enter."""
+        if event.key() in ENTER:
+            self._activate_section()
+        else:
+            super().keyPressEvent(event)
+
+
+class _Badge(QWidget):
+    def __init__(self, number: int) -> None:
+        super().__init__()
+        self._number = number
+        self.setFixedSize(theme.current().px(BADGE_SIZE), theme.current().px(BADGE_SIZE))
+
+    def paintEvent(self, _event: QPaintEvent) -> None:
+        painter = QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        paint_badge(painter, QRectF(self.rect()).center(), self._number)
+        painter.end()
+
+
+class _MissingItemButton(QAbstractButton):
+    """Show the number, description and location of a missing item."""
+
+    def __init__(self, number: int, check: MinutesCheck) -> None:
+        super().__init__()
+        self.setAccessibleName(f"{number}. {check.text}, {check.hint}")
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        texts = column(label(check.text, "medium", wrap=True), ElidedLabel(check.hint, "small"), spacing=0)
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.setLayout(row(_Badge(number), (texts, 1), ThemedIcon("right"), spacing=10, margins=(2, 6, 2, 6)))
+
+    def paintEvent(self, _event: QPaintEvent) -> None:
+        painter, look = QPainter(self), theme.current()
+        painter.fillRect(0, self.height() - 1, self.width(), 1, look.color("border"))
+        if self.hasFocus():
+            painter.setPen(QPen(look.color("focus"), 2))
+            painter.drawRect(self.rect().adjusted(1, 1, -1, -1))
+        painter.end()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in ENTER:
+            self.click()
+        else:
+            super().keyPressEvent(event)
+
+
+class MissingItemsPanel(Panel):
+    """List the items missing from the minutes.
+
+    ``item_selected`` emits the index of a clicked item, ``fix_requested`` the check to fix, and ``default_accepted``
+    the check whose standard text or usual date the user accepts.
+    """
+
+    item_selected = Signal(int)
+    fix_requested = Signal(object)
+    default_accepted = Signal(object)
+
+    def __init__(self) -> None:
+        super().__init__("surface", margins=(0,), spacing=0)
+        self._shown: tuple[Sequence[MinutesCheck], int] | None = None
+        self.title = label("", "sub", wrap=True)
+        self.first_button: QPushButton | None = None
+        self._met_texts: list[str] = []
+        self._missing_layout, self._met_layout = column(spacing=4), column(spacing=4)
+        go, back = label(_("go"), "small"), label(_("come back"), "small")
+        self._keys = wrap_layout(row(KeyCap("F4"), go, 6, KeyCap("Alt+←"), back, None, spacing=6))
+        self._count = label("", "small")
+        self.toggle_button = button(_("See"), "link", compact=True, on=self._toggle_met_checks)
+        self._met_box = wrap_layout(self._met_layout)
+        self._met_box.hide()
+        self.additions = MinutesSuggestionList(_("Add here"))
+        self._additions_box = wrap_layout(column(label(_("Add here"), "sub"), self.additions, spacing=4))
+        content = Panel("surface", margins=(16, 12, 14, 12), spacing=6)
+        counted = row(ThemedIcon("checkcircle", "ok"), (self._count, 1), self.toggle_button)
+        content.add(self.title, self._missing_layout, self._keys, counted, self._met_box, 4, self._additions_box, None)
+        self.add(ScrollColumn(content))
+
+    def show_additions(self, suggestions: Sequence[Any]) -> None:
+        """List the additions that can be inserted at the cursor."""
+        if [suggestion.text for suggestion in suggestions] != [
+            suggestion.text for suggestion in self.additions.suggestions
+        ]:
+            self.additions.show_suggestions(suggestions)
+        self._additions_box.setVisible(bool(suggestions))
+
+    def show_checks(self, checks: Sequence[MinutesCheck], current: int) -> None:
+        """Show the failed and passed checks, expanding the failed one at index ``current``."""
+        if self._shown == (checks, current):
+            return
+        self._shown, self.first_button = (checks, current), None
+        missing, met = [check for check in checks if not check.is_met], [check for check in checks if check.is_met]
+        self.title.setText(format_missing_count(len(missing)))
+        clear_layout(self._missing_layout)
+        for index, check in enumerate(missing):
+            if index == current:
+                self._missing_layout.addWidget(self._build_card(index + 1, check))
+            else:
+                self._missing_layout.addWidget(item_button := _MissingItemButton(index + 1, check))
+                item_button.clicked.connect(partial(self._on_item_clicked, index))
+        self._keys.setVisible(bool(missing))
+        self._count.setText(ngettext("{count} point in order", "{count} points in order", len(met)))
+        self._met_texts = [check.text for check in met]
+        self._show_met()
+
+    def focus_fix_button(self) -> None:
+        """Focus the first button of the expanded missing item."""
+        if self.first_button is not None:
+            show_added_widgets(self._missing_layout)
+            self.first_button.setFocus(Qt.FocusReason.ShortcutFocusReason)
+            scroll_into_view(self.first_button)
+
+    def _on_item_clicked(self, index: int, _checked: bool = False) -> None:
+        self.item_selected.emit(index)
+
+    def _build_card(self, number: int, check: MinutesCheck) -> Panel:
+        card = Panel("soft", margins=(12, 10, 12, 10), spacing=6)
+        card.add(row((_Badge(number), _TOP), (label(check.text, "strong", wrap=True), 1)))
+        is_date, needs_text = (
+            isinstance(check.suggestion, date),
+            check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION),
+        )
+        hint = _("Standard text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
+        if hint:
+            card.add(label(hint, "small", wrap=True))
+        fix_label = pgettext("missing", "Write") if needs_text else _("Another day") if is_date else _("Complete")
+        buttons = [
+            button(
+                fix_label,
+                "quiet" if check.suggestion else "secondary",
+                compact=True,
+                on=partial(self.fix_requested.emit, check),
+            )
+        ]
+        if check.suggestion:
+            accept_label = _("Confirm") if is_date else _("Take this text")
+            buttons.insert(
+                0, button(accept_label, icon="check", compact=True, on=partial(self.default_accepted.emit, check))
+            )
+        card.add(row(*buttons, None, spacing=4))
+        self.first_button = buttons[0]
+        return card
+
+    def _toggle_met_checks(self) -> None:
+        self._met_box.setVisible(self._met_box.isHidden())
+        self.toggle_button.setText(_("See") if self._met_box.isHidden() else _("Hide"))
+        self._show_met()
+
+    def _show_met(self) -> None:
+        clear_layout(self._met_layout)
+        for text in () if self._met_box.isHidden() else self._met_texts:
+            self._met_layout.addWidget(
+                wrap_layout(row((ThemedIcon("check", "ok", 14), _TOP), (label(text, "small", wrap=True), 1)))
+            )
+
+
+def format_missing_count(count: int) -> str:
+    """Format the number of items missing from the minutes, e.g. « Il manque 3 choses »."""
+    return (
+        ngettext("{count} thing is missing", "{count} things are missing", count) if count else _("Nothing is missing")
+    )

@@ -1,0 +1,210 @@
+"""Convert the stored Markdown of minutes to a ``QTextDocument`` and back."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from PySide6.QtGui import QTextBlock, QTextCursor, QTextDocument
+
+from secretariat.core.locale_formatting import format_time
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntry,
+    format_fact_reference,
+    parse_fact_reference,
+)
+from secretariat.features.meetings.ui.minutes.background_painting import (
+    LEFT_MARGIN,
+    RIGHT_MARGIN,
+    PaintedFact,
+    find_fact_bounds,
+)
+from secretariat.features.meetings.ui.minutes.editor_fact_cards import FactLayout, build_fact_layout
+from secretariat.features.meetings.ui.minutes.markdown import (
+    MarkdownLine,
+    MarkdownRun,
+    MarkdownTable,
+    format_markdown_paragraph,
+    parse_markdown_paragraph,
+)
+from secretariat.features.meetings.ui.minutes.text_block_io import (
+    FREE_TEXT_STYLE,
+    MinutesBlockWriter,
+    MinutesLineStyle,
+    MinutesSpan,
+    get_block_format,
+    get_char_format,
+    get_fact_key,
+    iter_spans,
+)
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
+from secretariat.ui import theme
+
+TITLE = "title"
+
+
+class CursorPosition(NamedTuple):
+    """Hold a cursor position that survives a new layout: an ``offset`` into paragraph number ``rank``."""
+
+    paragraphs: tuple[str, ...]
+    rank: int
+    offset: int
+    trailing_spaces: str  # these are not saved with the paragraph
+
+
+class MinutesDocument:
+    """Wrap the ``QTextDocument`` of minutes. Unedited paragraphs are read back exactly as they were stored."""
+
+    def __init__(self, document: QTextDocument) -> None:
+        self._document = document
+        self._sources: dict[MarkdownLine | MarkdownTable, tuple[tuple[MarkdownLine | MarkdownTable, ...], str]] = {}
+        self.entries: Mapping[str, MinutesEntry] = {}
+        self.painted: dict[str, PaintedFact] = {}
+
+    def render(self, body: str, entries: Sequence[MinutesEntry], titles: tuple[str, str], *, is_locked: bool) -> None:
+        """Fill the document with a title, a subtitle and the Markdown ``body``, whose references name ``entries``."""
+        document, look = self._document, theme.current()
+        self.entries, self.painted, self._sources = {entry.key: entry for entry in entries}, {}, {}
+        document.setUndoRedoEnabled(False)
+        document.clear()
+        document.setIndentWidth(look.px(22))
+        cursor = QTextCursor(document)
+        cursor.beginEditBlock()
+        margins = document.rootFrame().frameFormat()
+        margins.setLeftMargin(look.px(LEFT_MARGIN))
+        margins.setRightMargin(look.px(RIGHT_MARGIN))
+        margins.setTopMargin(look.px(28))
+        margins.setBottomMargin(look.px(160))  # space for the suggestion list under the last line
+        document.rootFrame().setFrameFormat(margins)
+        writer = MinutesBlockWriter(cursor)
+        writer.write(MarkdownLine((MarkdownRun(titles[0]),)), MinutesLineStyle(TITLE, step="title", bottom=0))
+        writer.write(MarkdownLine((MarkdownRun(titles[1]),)), MinutesLineStyle(TITLE, step="small", colour="text2"))
+        hour = ""
+        for rank, paragraph in enumerate(split_paragraphs(body)):
+            if (entry := self.entries.get(parse_fact_reference(paragraph))) is not None:
+                fact = build_fact_layout(entry)
+                self.painted[entry.key] = PaintedFact(fact, format_time(entry.at) if entry.at is not None else "")
+                lines = fact.lines
+            elif is_locked and (match := MARGIN_TIME_PATTERN.fullmatch(paragraph)):
+                hour = match[1]
+                continue
+            else:
+                parts = parse_markdown_paragraph(paragraph)
+                self._sources |= {parts[0]: (parts, paragraph)} if parts else {}
+                lines = [(part, MinutesLineStyle(f"hour {rank}") if hour else FREE_TEXT_STYLE) for part in parts]
+                self.painted |= {f"hour {rank}": PaintedFact(FactLayout(lines), hour)} if hour else {}
+            hour = ""
+            for part, style in lines:
+                writer.write(part, style)
+        cursor.endEditBlock()
+        document.setUndoRedoEnabled(True)
+
+    def read_paragraphs(self) -> list[tuple[str, MinutesSpan]]:
+        """Return ``(Markdown, span)`` for each paragraph. The Markdown is empty for the title and blank lines."""
+        spans = list(iter_spans(self._document))
+        result: list[tuple[str, MinutesSpan]] = []
+        index = 0
+        while index < len(spans):
+            span, count = spans[index], 1
+            if span.part is None:
+                source = format_fact_reference(span.key) if span.key in self.entries else ""
+            else:
+                parts, source = self._sources.get(span.part, ((), ""))
+                if parts and parts == tuple(other.part for other in spans[index : index + len(parts)]):
+                    count = len(parts)
+                else:
+                    source = format_markdown_paragraph(span.part)
+            result.append((source, span._replace(end=spans[index + count - 1].end)))
+            index += count
+        return result
+
+    def to_markdown(self) -> str:
+        """Return the text in the Markdown form in which it is stored."""
+        return join_paragraphs(source for source, _span in self.read_paragraphs())
+
+    def capture_position(self, cursor: QTextCursor) -> CursorPosition:
+        """Return the position of a cursor in a form that survives a new layout."""
+        parts, position = self.read_paragraphs(), cursor.position()
+        index = max(rank for rank, (_source, span) in enumerate(parts) if span.start <= position)
+        line = cursor.block().text()
+        ending = line[len(line.rstrip()) :] if not get_fact_key(cursor.block()) else ""
+        return CursorPosition(tuple(source for source, _span in parts), index, position - parts[index][1].start, ending)
+
+    def restore_cursor(self, position: CursorPosition) -> QTextCursor:
+        """Return a cursor at a captured position, recreating its paragraph if that was still empty."""
+        parts = self.read_paragraphs()
+        old, new = position.paragraphs, [source for source, _span in parts]
+        was_empty = bool(position.rank) and not old[position.rank]
+        index = max((rank for rank in range(position.rank) if old[rank]), default=0) if was_empty else position.rank
+        for kind, start, stop, first, last in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+            if start <= index < stop:
+                index = first + index - start if kind == "equal" else max(0, min(first + index - start, last - 1))
+                break
+        source, span = parts[index]
+        cursor = QTextCursor(self._document)
+        cursor.setPosition(span.end)
+        if was_empty:
+            following = cursor.block().next()
+            has_empty_paragraph = following.isValid() and not get_fact_key(following) and not following.text()
+            return QTextCursor(following) if has_empty_paragraph else self.insert_paragraph_after(cursor.block())
+        if (
+            position.trailing_spaces
+            and source == old[position.rank]
+            and not cursor.block().text().endswith(position.trailing_spaces)
+        ):
+            cursor.insertText(position.trailing_spaces)
+        cursor.setPosition(min(span.start + position.offset, cursor.position()))
+        return cursor
+
+    def insert_paragraph_after(self, block: QTextBlock) -> QTextCursor:
+        """Insert an empty paragraph after the fact or table that holds ``block``, and return a cursor in it."""
+        cursor = QTextCursor(find_fact_bounds(block)[1])
+        cursor.beginEditBlock()
+        table = cursor.currentTable()
+        if table is None:
+            cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+            cursor.insertBlock(get_block_format(), get_char_format())
+        else:
+            cursor.setPosition(table.lastPosition() + 1)
+            cursor.insertBlock(cursor.blockFormat(), cursor.blockCharFormat())
+            cursor.movePosition(QTextCursor.MoveOperation.PreviousBlock)
+            cursor.setBlockFormat(get_block_format())
+            cursor.setBlockCharFormat(get_char_format())
+        cursor.endEditBlock()
+        return cursor
+
+    def find_editable_ranges(self, cursor: QTextCursor) -> list[QTextCursor] | None:
+        """Return the free-text ranges of a selection that overlaps a fact, last first.
+
+        Return None if the selection overlaps no fact.
+        """
+        start, end = cursor.selectionStart(), cursor.selectionEnd()
+        block, ranges, has_fact = self._document.findBlock(start), [], False
+        while block.isValid() and block.position() <= end:
+            if get_fact_key(block):
+                has_fact = True
+            else:
+                part = QTextCursor(self._document)
+                part.setPosition(max(start, block.position()))
+                part.setPosition(min(end, block.position() + block.length() - 1), QTextCursor.MoveMode.KeepAnchor)
+                ranges.append(part)
+            block = block.next()
+        return ranges[::-1] if has_fact else None
+
+    def remove_empty_paragraph(self, block: QTextBlock) -> None:
+        """Remove a paragraph if it is empty, preserving the format of its neighbours."""
+        before = block.previous()
+        tables = {
+            QTextCursor(neighbour).currentTable() is not None for neighbour in (before, block) if neighbour.isValid()
+        }
+        if block.text() or get_fact_key(block) or not before.isValid() or True in tables:
+            return
+        cursor, previous_format = QTextCursor(block), before.blockFormat()
+        cursor.beginEditBlock()
+        cursor.setPosition(block.position() - 1, QTextCursor.MoveMode.KeepAnchor)
+        cursor.removeSelectedText()
+        if cursor.blockFormat() != previous_format:
+            cursor.setBlockFormat(previous_format)
+        cursor.endEditBlock()

@@ -1,0 +1,265 @@
+"""Show the side panel of signed minutes: the signatories and the follow-up tasks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
+from secretariat.core.routes import (
+    CommitteesRoute,
+    MeetingRoute,
+    MeetingStep,
+    MinuteBookRoute,
+    Route,
+    SendMinutesRoute,
+    StatutesRoute,
+)
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.commands import RecordDeclaration
+from secretariat.features.meetings.minute_book.rows import ApprovalRow, PostMeetingTasks
+from secretariat.features.meetings.minute_book.rules import SealKind, format_fingerprint
+from secretariat.features.meetings.minute_book.rules.printed_fingerprints import MIN_FINGERPRINT_DIGITS
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.ui.minutes.header import format_approving_meeting
+from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
+from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
+from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    Avatar,
+    IconTile,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+
+_TOP = Qt.AlignmentFlag.AlignTop
+
+
+def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, PostMeetingTasks | None]:
+    approval = app.minute_book.approval(meeting_id)
+    return approval, app.minute_book.post_meeting_tasks(meeting_id) if approval.state in LOCKED_MINUTES else None
+
+
+class SignedMinutesPanel(Panel):
+    """List the tasks that follow the signing of minutes. ``buttons`` maps action keys to their buttons."""
+
+    def __init__(self, context: UiContext, view: MinutesView) -> None:
+        super().__init__("surface", margins=(0,), spacing=0)
+        self._context, self._app = context, context.opened
+        self._detail: MeetingDetail | None = None
+        self._loaded: object = None
+        self._may_record = not self._app.store.is_read_only
+        self.workflow, self._print_actions = MinutesWorkflow(context, view), MeetingPrintActions(context, self)
+        self._live = LiveQuery(self, context)
+        self.buttons: dict[str, QPushButton] = {}
+        self._tasks = Panel("surface", margins=(0,), spacing=10)
+        holder = Panel("surface", margins=(16, 14, 16, 8), spacing=0)
+        holder.add(self._tasks, None)
+        self.erratum = button(_("Add an erratum"), icon="edit", on=self.workflow.add_erratum)
+        self.erratum.setEnabled(self._may_record)
+        self.add((ScrollColumn(holder), 1), row(self.erratum, margins=(16, 8, 16, 14)))
+
+    def open_meeting(self, meeting: MeetingDetail) -> None:
+        """Show the follow-up tasks of a meeting's minutes. Nothing is reloaded if the meeting is the same."""
+        is_other, self._detail = self._detail is None or self._detail.id != meeting.id, meeting
+        if is_other:
+            self._loaded = None
+            clear_layout(self._tasks.content)
+            self._live.set_query(partial(_load_approval, meeting_id=meeting.id), self._show)
+
+    def _show(self, loaded: tuple[ApprovalRow, PostMeetingTasks | None]) -> None:
+        (approval, follow_up), meeting = loaded, self._detail
+        if loaded == self._loaded or meeting is None:
+            return
+        focused = next(
+            (key for key, task_button in self.buttons.items() if self._loaded and task_button.hasFocus()), ""
+        )
+        self._loaded, self.buttons = loaded, {}
+        clear_layout(self._tasks.content)
+        if follow_up is None:
+            return
+        self._show_signatures(meeting, approval, follow_up)
+        self._tasks.add(divider_line(), label(_("And now"), "sub"))
+        self._show_declaration(meeting, follow_up)
+        self._show_articles(meeting, follow_up)
+        self._show_sending(meeting, follow_up)
+        self._show_mandates_and_decisions(meeting, follow_up)
+        self._show_approval(meeting, approval)
+        buttons = list(self.buttons.values())
+        for before, after in zip(buttons, (*buttons[1:], self.erratum), strict=False):
+            QWidget.setTabOrder(before, after)
+        if focused:
+            self.buttons.get(focused, self.erratum).setFocus()
+
+    def _show_signatures(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
+        day = format_short_day_month(approval.signed_on, meeting.today) if approval.signed_on else ""
+        self._tasks.add(label(pgettext("minutes", "Signed"), "sub"))
+        for name, role in follow_up.signers:
+            texts = _build_text_column(name, f"{role.lower()} · {day}")
+            plain = name.rpartition("\u00a0")[2]  # without « Mme »
+            self._tasks.add(wrap_layout(row(Avatar(plain), (texts, 1), ThemedIcon("checkcircle", "ok"), spacing=10)))
+        for rank, document in enumerate(approval.documents):
+            if document.kind is SealKind.MINUTES:
+                text = _(
+                    "Fingerprint {fingerprint}…",
+                    fingerprint=format_fingerprint(document.fingerprint[:MIN_FINGERPRINT_DIGITS]),
+                )
+                self._tasks.add(fingerprint_label := label(text, "small"))
+                fingerprint_label.setToolTip(document.citation)
+            else:
+                text = _("Erratum of {date}", date=format_date(document.signed_on))
+                link = self._build_button(
+                    f"erratum {rank}", text, partial(self.workflow.open_document, document), "file", "link"
+                )
+                self._tasks.add(wrap_layout(row(link, None)))
+
+    def _show_declaration(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+        is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
+        is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
+        if follow_up.deadline is not None or meeting.kind in ASSEMBLIES:
+            kind = "primary" if is_due else "secondary"
+            ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
+            buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
+            tone = "ok" if follow_up.deadline else "neutral"
+            if follow_up.deadline is None:
+                title, detail = _("Folder for the bank or a funder"), _("nothing to declare to the prefecture")
+            elif follow_up.declared_on is not None:
+                title, detail = _("Declared to the prefecture"), _("on {date}", date=format_date(follow_up.declared_on))
+            else:
+                title, is_late = _format_declaration_title(follow_up), follow_up.deadline.rolled < meeting.today
+                day = follow_up.deadline.target
+                when = format_day_month(day) if day.year == meeting.today.year else format_date(day)
+                detail, tone = _("to the prefecture, by {date}", date=when), "warn"
+                if is_late:
+                    detail = _("to the prefecture: it was due by {date}", date=when)
+                    tone = "bad" if is_due else "neutral"
+                if self._may_record:
+                    declare = partial(self._declare, meeting)
+                    buttons.append(self._build_button("declared", _("It is done"), declare, kind="link"))
+            self._add_task("bank", tone, title, detail, *buttons)
+
+    def _show_sending(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+        if follow_up.reader_count:
+            title = _("Send the minutes to the members") if meeting.kind in ASSEMBLIES else _("Send the minutes")
+            detail = ngettext("{count} recipient", "{count} recipients", follow_up.reader_count)
+            if follow_up.sent_count:
+                detail = _("written to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
+            send = self._build_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
+            send.setEnabled(self._may_record)
+            self._add_task(
+                "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
+            )
+        if follow_up.has_votes:
+            choose = self._build_button(
+                "extract", _("Choose"), partial(self._print_actions.open_extract_dialog, meeting), "list"
+            )
+            self._add_task("file", "neutral", _("Extract for the bank"), _("one or several resolutions"), choose)
+
+    def _show_articles(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+        for article in follow_up.articles:
+            title = _("Article {number} has changed", number=article) if article else _("The statutes have changed")
+            update = self._build_link(
+                f"article {article}", _("Update"), StatutesRoute(article, meeting.id), "edit", "secondary"
+            )
+            update.setEnabled(self._may_record)
+            self._add_task("settings", "warn", title, _("update the rule?"), update)
+
+    def _show_mandates_and_decisions(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+        if follow_up.mandate_count:
+            title = ngettext("{count} mandate has begun", "{count} mandates have begun", follow_up.mandate_count)
+            see = self._build_link("mandates", _("See who sits"), CommitteesRoute())
+            self._add_task("people", "plum", title, _("the functions of each are said there"), see)
+        if count := follow_up.open_decision_count:
+            title = ngettext("{count} decision to follow up", "{count} decisions to follow up", count)
+            see = self._build_link("decisions", _("See the decisions"), MeetingRoute(meeting.id, MeetingStep.DECISIONS))
+            self._add_task("list", "neutral", title, _("offered to the next agenda until it is done"), see)
+
+    def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
+        later, name = approval.approving, format_approving_meeting(meeting, approval.approving)
+        if approval.seals:
+            title = _("No. {number} of the register", number=approval.seals[0].number)
+            day = self._context.to_local_time(approval.seals[0].sealed_at).date()
+            see = self._build_link("register", _("See the register"), MinuteBookRoute())
+            self._add_task("lock", "ok", title, _("sealed on {date}", date=format_date(day)), see)
+        elif approval.approved_on is not None:
+            detail = _("on {date}", date=format_date(approval.approved_on))
+            title = _("Approved by {meeting}", meeting=name) if later else pgettext("minutes", "Approved")
+            self._add_task("checkcircle", "ok", title, _("{when}: they are ready to be sealed", when=detail))
+        elif approval.asks_approval:
+            if later is not None and later.state in ENDED_MEETING_STATES:
+                detail = _("no vote of {meeting} has approved them", meeting=name)
+            elif later is not None and later.position == 1:
+                detail = _("first on the agenda of {meeting}", meeting=name)
+            elif later is not None and later.position is not None:
+                detail = _("item {number} on the agenda of {meeting}", number=later.position, meeting=name)
+            elif later is not None:
+                detail = _("offered to the agenda of {meeting}", meeting=name)
+            else:
+                detail = _("will stand first on the agenda of {meeting}", meeting=name)
+            note = self._build_button(
+                "approve",
+                _("Record as approved…"),
+                partial(self.workflow.advance_to, MinutesState.APPROVED),
+                kind="link",
+            )
+            note.setEnabled(self._may_record)
+            self._add_task("checkcircle", "ok", _("Approval"), detail, note)
+
+    def _add_task(self, icon: str, tone: str, title: str, detail: str, *buttons: QPushButton) -> None:
+        texts = _build_text_column(title, detail)
+        if buttons:
+            above = 0 if buttons[0].property("kind") == "link" else 5
+            texts.addLayout(row(*buttons, None, spacing=4, margins=(0, above, 0, 0)))
+        for task_button in buttons:
+            task_button.setAccessibleDescription(f"{title}, {detail}")
+        self._tasks.add(wrap_layout(row((IconTile(icon, tone, 32), _TOP), (texts, 1), spacing=10)))
+
+    def _build_button(
+        self, key: str, text: str, on: Callable[[], Any], icon: str = "", kind: str = "secondary"
+    ) -> QPushButton:
+        task_button = self.buttons[key] = button(text, kind, icon=icon, on=on, compact=True)
+        return task_button
+
+    def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: str = "link") -> QPushButton:
+        return self._build_button(key, text, lambda: self._context.go_to(route), icon, kind)
+
+    def _declare(self, meeting: MeetingDetail) -> None:
+        command = RecordDeclaration(changed_on=meeting.held_on, declared_on=meeting.today)
+        act(self._context, lambda _p: self._app.committees.record_declaration(command), owner=self)
+
+
+def _build_text_column(title: str, detail: str) -> QVBoxLayout:
+    return column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=0)
+
+
+def _format_declaration_title(follow_up: PostMeetingTasks) -> str:
+    count = follow_up.incoming_count
+    subjects = [
+        ngettext("the new director", "the {count} new directors", count) if count else "",
+        _("the change of officers") if follow_up.has_other_officers and not count else "",
+        _("the new statutes") if follow_up.amending else "",
+    ]
+    return _(
+        "Declare {things}", things=format_list([subject for subject in subjects if subject] or [_("the dissolution")])
+    )

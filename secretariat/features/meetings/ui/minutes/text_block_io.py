@@ -1,0 +1,270 @@
+"""Write formatted lines and tables into a ``QTextDocument`` and read them back."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import NamedTuple
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import (
+    QFont,
+    QTextBlock,
+    QTextBlockFormat,
+    QTextCharFormat,
+    QTextCursor,
+    QTextDocument,
+    QTextFormat,
+    QTextLength,
+    QTextListFormat,
+    QTextOption,
+    QTextTable,
+    QTextTableCellFormat,
+    QTextTableFormat,
+)
+
+from secretariat.features.meetings.ui.minutes.markdown import (
+    BULLET,
+    MarkdownLine,
+    MarkdownRun,
+    MarkdownTable,
+    Runs,
+    normalize_runs,
+)
+from secretariat.ui import theme
+
+_FACT_KEY_PROPERTY = QTextFormat.Property.UserProperty.value + 1
+_HEADINGS = {1: "title", 2: "sub", 3: "bodyb"}
+_LEADING = 6
+INVISIBLE_TONE = "unseen"
+"""Tone of transparent text that is painted over but stays available to screen readers and search."""
+
+
+class MinutesLineStyle(NamedTuple):
+    """Hold the style of a line.
+
+    ``key`` identifies the line's fact, ``step`` and ``colour`` name a theme font and colour, and the margins and the
+    hanging indent (``hangs``) are in pixels.
+    """
+
+    key: str = ""
+    step: str = "body"
+    colour: str = ""
+    left: int = 0
+    right: int = 0
+    top: int = 0
+    bottom: int = 10
+    hangs: int = 0
+
+
+FREE_TEXT_STYLE = MinutesLineStyle()
+
+
+def get_fact_key(block: QTextBlock) -> str:
+    """Return the key of the fact that contains a text block, or an empty string for free text."""
+    return block.blockFormat().stringProperty(_FACT_KEY_PROPERTY) if block.isValid() else ""
+
+
+def get_block_format(look: MinutesLineStyle = FREE_TEXT_STYLE, heading: int = 0) -> QTextBlockFormat:
+    """Return the cached Qt paragraph format for a line style and a heading level."""
+    return _build_block_format(look, heading, theme.current().size)
+
+
+@lru_cache(maxsize=1024)
+def _build_block_format(look: MinutesLineStyle, heading: int, _size: int) -> QTextBlockFormat:
+    px, text_format = theme.current().px, QTextBlockFormat()
+    text_format.setHeadingLevel(heading)
+    text_format.setLeftMargin(px(look.left + look.hangs))
+    text_format.setRightMargin(px(look.right))
+    text_format.setTopMargin(px(max(look.top, 16 if heading else 0)))
+    text_format.setBottomMargin(px(look.bottom))
+    text_format.setLineHeight(px(_LEADING), QTextBlockFormat.LineHeightTypes.LineDistanceHeight.value)
+    if look.hangs:
+        text_format.setTextIndent(-px(look.hangs))
+        text_format.setTabPositions([QTextOption.Tab(px(look.hangs), QTextOption.TabType.LeftTab)])
+    if look.key:
+        text_format.setProperty(_FACT_KEY_PROPERTY, look.key)
+    return text_format
+
+
+def get_char_format(
+    run: MarkdownRun = MarkdownRun(""), look: MinutesLineStyle = FREE_TEXT_STYLE, heading: int = 0
+) -> QTextCharFormat:
+    """Return the cached Qt character format for a run, a line style and a heading level."""
+    face = run._replace(text="")
+    return _build_char_format(
+        face, _HEADINGS.get(heading, look.step), look.colour, theme.current().size, _get_colour_scheme_key()
+    )
+
+
+def _get_colour_scheme_key() -> str:
+    return theme.current().hex("text2")
+
+
+@lru_cache(maxsize=256)
+def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _scheme: str) -> QTextCharFormat:
+    look, text_format = theme.current(), QTextCharFormat()
+    font = look.font(step)
+    text_format.setProperty(QTextFormat.Property.FontPixelSize, font.pixelSize())
+    text_format.setFontWeight(QFont.Weight.DemiBold if run.is_bold else font.weight())
+    text_format.setFontItalic(run.is_italic)
+    if run.tone == INVISIBLE_TONE:
+        text_format.setForeground(Qt.GlobalColor.transparent)
+    elif run.tone or colour:
+        text_format.setForeground(look.color(run.tone or colour))
+    if run.tone in ("ok", "bad"):
+        text_format.setBackground(look.color(f"{run.tone}_soft"))
+        text_format.setFontStrikeOut(run.tone == "bad")
+    return text_format
+
+
+def build_list_format(number: int) -> QTextListFormat:
+    """Build the format of a bulleted list (``BULLET``) or of a numbered list that starts at ``number``."""
+    text_format = QTextListFormat()
+    text_format.setStyle(QTextListFormat.Style.ListDisc if number == BULLET else QTextListFormat.Style.ListDecimal)
+    text_format.setStart(number or 1)
+    return text_format
+
+
+class MinutesBlockWriter:
+    """Insert lines and tables at a cursor. The first line goes into the cursor's current block."""
+
+    def __init__(self, cursor: QTextCursor) -> None:
+        self.cursor = cursor
+        self._is_fresh = True
+
+    def write(self, part: MarkdownLine | MarkdownTable, look: MinutesLineStyle = FREE_TEXT_STYLE) -> None:
+        """Insert a line or a table at the cursor."""
+        if isinstance(part, MarkdownTable):
+            self._write_table(part, look)
+            return
+        cursor, current_list = self.cursor, self.cursor.currentList()
+        paragraph_format, character_format = (
+            get_block_format(look, part.heading),
+            get_char_format(look=look, heading=part.heading),
+        )
+        if not self._is_fresh:
+            cursor.insertBlock(paragraph_format, character_format)
+        elif not cursor.block().text():
+            cursor.setBlockFormat(paragraph_format)
+            cursor.setBlockCharFormat(character_format)
+        self._is_fresh = False
+        if part.number is not None:
+            last = get_list_number(cursor.block().previous())
+            if current_list is not None and last is not None and part.number == (last and last + 1):
+                current_list.add(cursor.block())
+            else:
+                cursor.createList(build_list_format(part.number))
+        for run in part.runs:
+            cursor.insertText(run.text, get_char_format(run, look, part.heading))
+
+    def _write_table(self, grid: MarkdownTable, look: MinutesLineStyle) -> None:
+        colours, text_format = theme.current(), QTextTableFormat()
+        text_format.setHeaderRowCount(1)
+        text_format.setBorderCollapse(True)
+        text_format.setBorder(1)
+        text_format.setBorderBrush(colours.color("border"))
+        text_format.setCellPadding(5)
+        text_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+        text_format.setLeftMargin(colours.px(look.left))
+        text_format.setRightMargin(colours.px(look.right))
+        text_format.setBottomMargin(colours.px(10))
+        table = self.cursor.insertTable(len(grid.rows), len(grid.right), text_format)
+        head = QTextTableCellFormat()
+        head.setBackground(colours.color("window"))
+        for row, cells in enumerate(grid.rows):
+            for column, runs in enumerate(cells):
+                cell = table.cellAt(row, column)
+                if not row:
+                    cell.setFormat(head)
+                cursor, paragraph_format = cell.firstCursorPosition(), QTextBlockFormat()
+                paragraph_format.setProperty(_FACT_KEY_PROPERTY, look.key)
+                paragraph_format.setAlignment(
+                    Qt.AlignmentFlag.AlignRight if grid.right[column] else Qt.AlignmentFlag.AlignLeft
+                )
+                cursor.setBlockFormat(paragraph_format)
+                for run in runs:
+                    cursor.insertText(run.text, get_char_format(run))
+        self.cursor.setPosition(table.lastPosition() + 1)
+        self._is_fresh = True
+
+
+def get_list_number(block: QTextBlock) -> int | None:
+    """Return a block's number in its list, ``BULLET`` in a bulleted list, or None outside a list."""
+    text_list = block.textList() if block.isValid() else None
+    if text_list is None:
+        return None
+    text_format = text_list.format()
+    return (
+        text_format.start() + text_list.itemNumber(block)
+        if text_format.style() == QTextListFormat.Style.ListDecimal
+        else BULLET
+    )
+
+
+class MinutesSpan(NamedTuple):
+    """Hold the document range of one fact (``key``) or of one free-text line or table (``part``)."""
+
+    key: str
+    part: MarkdownLine | MarkdownTable | None
+    start: int
+    end: int
+
+
+def iter_spans(document: QTextDocument) -> Iterator[MinutesSpan]:
+    """Yield the facts, free-text lines and tables of a document in order."""
+    tables = {
+        frame.firstPosition(): frame for frame in document.rootFrame().childFrames() if isinstance(frame, QTextTable)
+    }
+    fact: MinutesSpan | None = None
+    block = document.begin()
+    while block.isValid():
+        key, start = get_fact_key(block), block.position()
+        table = tables.get(start)
+        end = table.lastPosition() if table is not None else start + block.length() - 1
+        if fact is not None and fact.key != key:
+            yield fact
+            fact = None
+        if key:
+            fact = MinutesSpan(key, None, fact.start if fact else start, end)
+        else:
+            yield MinutesSpan("", _to_markdown_table(table) if table is not None else _read_line(block), start, end)
+        block = document.findBlock(end).next() if table is not None else block.next()
+    if fact is not None:
+        yield fact
+
+
+def _read_line(block: QTextBlock) -> MarkdownLine:
+    heading = block.blockFormat().headingLevel()
+    return MarkdownLine(normalize_runs(_iter_runs(block, is_heading=bool(heading))), heading, get_list_number(block))
+
+
+def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[MarkdownRun]:
+    encoded = block.text().encode("utf-16-le", "surrogatepass")  # Qt positions count UTF-16 code units
+    for format_range in block.textFormats():
+        text = encoded[2 * format_range.start : 2 * (format_range.start + format_range.length)].decode(
+            "utf-16-le", "replace"
+        )
+        character_format = format_range.format
+        yield MarkdownRun(
+            text,
+            character_format.fontWeight() >= QFont.Weight.DemiBold and not is_heading,
+            character_format.fontItalic(),
+        )
+
+
+def _to_markdown_table(table: QTextTable) -> MarkdownTable:
+    def read_cell(row: int, column: int) -> Runs:
+        cell = table.cellAt(row, column)
+        block, cell_runs = cell.firstCursorPosition().block(), []
+        while block.isValid() and block.position() <= cell.lastPosition():
+            cell_runs += [*_iter_runs(block), MarkdownRun(" ")]
+            block = block.next()
+        return normalize_runs(cell_runs)
+
+    columns = range(table.columns())
+    heads = (table.cellAt(0, column).firstCursorPosition().blockFormat() for column in columns)
+    return MarkdownTable(
+        tuple(tuple(read_cell(row, column) for column in columns) for row in range(table.rows())),
+        tuple(bool(head.alignment() & Qt.AlignmentFlag.AlignRight) for head in heads),
+    )

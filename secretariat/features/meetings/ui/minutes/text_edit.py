@@ -1,0 +1,332 @@
+"""Provide the text editor of minutes, in which facts are read-only and free text goes between them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+
+from PySide6.QtCore import QEvent, QMimeData, QPoint, QRectF, Qt, Signal
+from PySide6.QtGui import (
+    QContextMenuEvent,
+    QInputMethodEvent,
+    QKeyEvent,
+    QKeySequence,
+    QMouseEvent,
+    QPaintEvent,
+    QResizeEvent,
+    QTextBlock,
+    QTextCharFormat,
+    QTextCursor,
+    QWheelEvent,
+)
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
+from secretariat.features.meetings.ui.markdown_text_editor import ENTER, RichTextEditor
+from secretariat.features.meetings.ui.minutes.background_painting import (
+    PAGE_WIDTH,
+    find_fact_bounds,
+    get_block_rect,
+    paint_page,
+)
+from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition, MinutesDocument
+from secretariat.features.meetings.ui.minutes.text_block_io import get_fact_key
+from secretariat.ui import theme
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+
+_KEY, _MOVE = QKeySequence.StandardKey, QTextCursor.MoveOperation
+_DELETION_KEYS = (
+    (_KEY.DeleteStartOfWord, _MOVE.PreviousWord),
+    (_KEY.DeleteEndOfWord, _MOVE.NextWord),
+    (_KEY.Delete, _MOVE.NextCharacter),
+    (_KEY.DeleteEndOfLine, _MOVE.NextCharacter),
+    (_KEY.DeleteCompleteLine, _MOVE.NextBlock),
+    (_KEY.Cut, _MOVE.NoMove),
+)
+
+
+class MinutesTextEdit(RichTextEditor):
+    """Edit the text of minutes while protecting the generated facts.
+
+    ``edited`` fires at each user change and ``laid_out`` after the document is rebuilt. ``key_filter`` sees each key
+    first, so that suggestion lists can consume it.
+    """
+
+    edited = Signal()
+    laid_out = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setAccessibleName(_("Text of the minutes"))
+        self.setProperty("bare", True)
+        self.setAcceptDrops(False)
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.page = MinutesDocument(self.document())
+        self.key_filter: Callable[[QKeyEvent], bool] = lambda _event: False
+        self._numbers: Mapping[str, tuple[int, ...]] = {}
+        self._render_args: tuple[Sequence[MinutesEntry], tuple[str, str], bool] | None = None
+        self._body: str | None = None  # cached Markdown; None after an edit
+        self._is_loading = False
+        self.textChanged.connect(self._on_text_changed)
+        theme.current().changed.connect(self._on_theme_changed)
+
+    # Content
+
+    def show_text(
+        self, body: str, entries: Sequence[MinutesEntry], titles: tuple[str, str], *, is_locked: bool
+    ) -> None:
+        """Show the Markdown ``body`` with the facts that it references, preserving the cursor position."""
+        if self._render_args != (entries, titles, is_locked) or body != self.body():
+            is_first, self._render_args = self._render_args is None, (entries, titles, is_locked)
+            self.setReadOnly(is_locked)
+            if is_locked:  # keep keyboard navigation
+                self.setTextInteractionFlags(
+                    self.textInteractionFlags() | Qt.TextInteractionFlag.TextSelectableByKeyboard
+                )
+            self._render(body, None if is_first else self.capture_position())
+
+    def reset(self) -> None:
+        """Clear the editor and make it read-only until other minutes are loaded."""
+        self._render_args, self._body, self._is_loading = None, "", True
+        self.setReadOnly(True)
+        self.page.painted = {}
+        self.clear()
+        self._is_loading = False
+
+    def body(self) -> str:
+        """Return the text as stored: Markdown with a reference for each fact."""
+        if self._body is None:
+            self._body = self.page.to_markdown()
+        return self._body
+
+    def show_numbers(self, numbers: Mapping[str, tuple[int, ...]]) -> None:
+        """Show the missing-item badges. ``numbers`` maps each fact key to its badge numbers."""
+        if numbers != self._numbers:
+            self._numbers = numbers
+            self.viewport().update()
+
+    def _render(self, body: str, position: CursorPosition | None) -> None:
+        assert self._render_args is not None
+        entries, titles, is_locked = self._render_args
+        bar, text_format, height = self.verticalScrollBar(), self.currentCharFormat(), self.cursorRect().top()
+        scrolled, was_typing = bar.value(), not get_fact_key(self.textCursor().block())
+        self._is_loading = True
+        self.page.render(body, entries, titles, is_locked=is_locked)
+        cursor = self.page.restore_cursor(position) if position is not None else QTextCursor(self.document())
+        self.document().clearUndoRedoStacks()
+        self.setTextCursor(cursor)
+        if position is not None:
+            self.document().documentLayout().documentSize()  # force a full layout for the scroll range
+            is_visible = 0 <= height < self.viewport().height()
+            bar.setValue(bar.value() + self.cursorRect().top() - height if is_visible else scrolled)
+            if was_typing and not get_fact_key(cursor.block()):
+                self.setCurrentCharFormat(text_format)
+        self._body, self._is_loading = body, False
+        self.laid_out.emit()
+
+    def _on_theme_changed(self) -> None:
+        self._centre()
+        if self._render_args is not None:
+            self._render(self.body(), self.capture_position())
+
+    def _on_text_changed(self) -> None:
+        if not self._is_loading:
+            self._body = None
+            self.edited.emit()
+
+    # Cursor position
+
+    def capture_position(self) -> CursorPosition:
+        """Return the cursor position in a form that survives a new layout."""
+        return self.page.capture_position(self.textCursor())
+
+    def restore_position(self, position: CursorPosition) -> None:
+        """Move the cursor back to a captured position and focus the editor."""
+        self.scroll_to(self.page.restore_cursor(position), share=3)
+        self.setFocus()
+
+    def scroll_to(self, cursor: QTextCursor, share: int = 0) -> None:
+        """Move the cursor and scroll it to the top of the view, or to ``1 / share`` of the view's height."""
+        self.setTextCursor(cursor)
+        self.document().documentLayout().documentSize()
+        above = self.viewport().height() // share if share else theme.current().px(16)
+        self.verticalScrollBar().setValue(self.verticalScrollBar().value() + self.cursorRect().top() - above)
+
+    def go_to_fact(self, key: str, *, to_write: bool = False) -> None:
+        """Scroll to a fact, or to the title if the text does not contain it.
+
+        With ``to_write``, put the cursor in an empty paragraph after the fact.
+        """
+        start = next((span.start for _source, span in self.page.read_paragraphs() if span.key == key), 0)
+        self.scroll_to(QTextCursor(self.document().findBlock(start)), share=4)
+        if to_write:
+            self.prepare_insertion()
+
+    def current_fact(self) -> MinutesEntry | None:
+        """Return the fact under the cursor, or None in free text."""
+        return self.page.entries.get(get_fact_key(self.textCursor().block()))
+
+    def find_preceding_facts(self) -> list[MinutesEntry]:
+        """Return the facts from the cursor back to the last one that has a time, nearest first."""
+        block, entries = self.textCursor().block(), []
+        while block.isValid():
+            if (entry := self.page.entries.get(get_fact_key(block))) is not None:
+                entries.append(entry)
+                if entry.instant is not None:
+                    break
+            block = find_fact_bounds(block)[0].previous()
+        return entries
+
+    # Typing
+
+    def prepare_insertion(self) -> None:
+        """Move the cursor out of any fact before text is inserted.
+
+        A selection that overlaps a fact loses only its free text; a cursor in a fact moves to an empty paragraph after
+        it.
+        """
+        self._remove_free_text(self.textCursor())
+        block = self.textCursor().block()
+        if get_fact_key(block):
+            following = find_fact_bounds(block)[1].next()
+            has_empty_paragraph = following.isValid() and not get_fact_key(following) and not following.text()
+            self.setTextCursor(
+                QTextCursor(following) if has_empty_paragraph else self.page.insert_paragraph_after(block)
+            )
+
+    def _remove_free_text(self, cursor: QTextCursor) -> bool:
+        """If the selection overlaps a fact, remove only its free text and return True."""
+        parts = self.page.find_editable_ranges(cursor)
+        if parts is None:
+            return False
+        edit_cursor = self.textCursor()
+        edit_cursor.setPosition(edit_cursor.selectionStart())
+        if parts:
+            edit_cursor.beginEditBlock()
+            for part in parts:
+                part.removeSelectedText()
+                self.page.remove_empty_paragraph(part.block())
+            edit_cursor.endEditBlock()
+        self.setTextCursor(edit_cursor)
+        return True
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Pass the key to the key filter first, and keep it from altering a fact."""
+        if self.isReadOnly() or (not self.key_filter(event) and not self._protect_facts(event)):
+            super().keyPressEvent(event)
+
+    def _protect_facts(self, event: QKeyEvent) -> bool:
+        """Prevent a key from changing a fact. Return True if the key was fully handled."""
+        cursor = self.textCursor()
+        move = next((move for key, move in _DELETION_KEYS if event.matches(key)), None)
+        if move is None and event.key() == Qt.Key.Key_Backspace and not event.matches(_KEY.Undo):
+            if (
+                cursor.atBlockStart()
+                and cursor.currentList()
+                and not get_fact_key(cursor.block())
+                and not cursor.hasSelection()
+            ):
+                self.toggle_list()
+                return True
+            move = _MOVE.PreviousCharacter
+        if move is not None:
+            if not cursor.hasSelection():
+                cursor.movePosition(move, QTextCursor.MoveMode.KeepAnchor)
+            if event.matches(_KEY.Cut):
+                self.copy()
+            return self._remove_free_text(cursor)
+        if event.key() in ENTER or (event.text() >= " " and event.text() != "\x7f"):
+            is_command = event.modifiers() == Qt.KeyboardModifier.ControlModifier
+            was_fact = bool(get_fact_key(cursor.block()))
+            if not is_command or event.key() in ENTER:
+                self.prepare_insertion()
+            return was_fact and event.key() in ENTER
+        return False
+
+    def inputMethodEvent(self, event: QInputMethodEvent) -> None:
+        """Make sure that composed characters go into free text, not into a fact."""
+        if not self.isReadOnly() and (event.commitString() or event.preeditString()):
+            self.prepare_insertion()
+        super().inputMethodEvent(event)
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        """Paste into free text, never into a fact."""
+        self.prepare_insertion()
+        super().insertFromMimeData(source)
+
+    def apply_format(self, text_format: QTextCharFormat) -> None:
+        """Format only the editable parts of the selection."""
+        parts = self.page.find_editable_ranges(self.textCursor())
+        if parts is None:
+            super().apply_format(text_format)
+        for part in parts or ():
+            part.mergeCharFormat(text_format)
+
+    def is_in_free_text(self) -> bool:
+        """Return whether the cursor and the whole selection are in editable text."""
+        return not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Start a paragraph when the user clicks between two facts."""
+        super().mouseReleaseEvent(event)
+        cursor = self.textCursor()
+        if event.button() == Qt.MouseButton.LeftButton and not self.isReadOnly() and not cursor.hasSelection():
+            above = self._find_block_above_gap(cursor.block(), event.position().y())
+            if above is not None:
+                following = above.next()
+                is_typed = following.isValid() and not get_fact_key(following)
+                self.setTextCursor(QTextCursor(following) if is_typed else self.page.insert_paragraph_after(above))
+
+    def _find_block_above_gap(self, block: QTextBlock, y: float) -> QTextBlock | None:
+        if not get_fact_key(block):
+            return None
+        first, last = find_fact_bounds(block)
+        if y < get_block_rect(self, first).top():
+            return first.previous() if get_fact_key(first.previous()) else None
+        return last if y > get_block_rect(self, last).bottom() else None
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Show the clipboard and formatting menu; cutting and formatting need free text."""
+        menu, is_typed, is_selected = PlainMenu(self), self.is_in_free_text(), self.textCursor().hasSelection()
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for text, call, is_enabled in (
+            (_("Cut"), self.cut, is_typed and is_selected),
+            (_("Copy"), self.copy, is_selected),
+            (_("Paste"), self.paste, not self.isReadOnly()),
+            (_("Bold"), self.toggle_bold, is_typed),
+            (_("Bullets"), self.toggle_list, is_typed),
+            (_("Table"), self.insert_table, is_typed),
+        ):
+            action = menu.addAction(text)
+            action.triggered.connect(lambda _checked=False, call=call: call())
+            action.setEnabled(is_enabled)
+        menu.popup(event.globalPos())
+
+    # Page geometry and painting
+
+    def event(self, event: QEvent) -> bool:
+        """Scroll the text on wheel events that reach the widget outside its viewport."""
+        if isinstance(event, QWheelEvent):  # also scroll when the pointer is in the margins
+            self.wheelEvent(event)
+            return True
+        return super().event(event)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Keep the page centred."""
+        self._centre()
+        super().resizeEvent(event)
+
+    def _centre(self) -> None:
+        spare = max(0, self.width() - self.verticalScrollBar().sizeHint().width() - theme.current().px(PAGE_WIDTH))
+        if self.viewportMargins().left() + self.viewportMargins().right() != spare:
+            self.setViewportMargins(spare // 2, 0, spare - spare // 2, 0)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the page and the decorations of its facts behind the text."""
+        paint_page(self, self.page.painted, self._numbers, QRectF(event.rect()))
+        super().paintEvent(event)
+
+    def get_reading_position(self) -> int:
+        """Return the text position a quarter of the way down the visible area."""
+        return self.cursorForPosition(QPoint(0, self.viewport().height() // 4 + 8)).position()

@@ -1,0 +1,399 @@
+"""Show the « Réunions & PV » tab: the list of meetings and the views of the selected meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QPoint
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.routes import (
+    AttendanceSheetRoute,
+    CertifiedExtractRoute,
+    CommitteesRoute,
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MailingRoute,
+    MeetingRoute,
+    MeetingStep,
+    MinuteBookRoute,
+    NewMeetingRoute,
+    OnlineVotingRoute,
+    RelatedVotersRoute,
+    Route,
+    StatutesRoute,
+)
+from secretariat.features.committees.ui.main_view import CommitteesView
+from secretariat.features.meetings.rows import MeetingRow
+from secretariat.features.meetings.ui.agenda_convocation_attachment_actions import MeetingActions
+from secretariat.features.meetings.ui.decisions_view import DecisionsView
+from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
+from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
+from secretariat.features.meetings.ui.lazy_subviews import MeetingSubviewsMixin
+from secretariat.features.meetings.ui.meeting_forms_controller import MeetingEditorController
+from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
+from secretariat.features.meetings.ui.meeting_overview import MeetingView
+from secretariat.features.meetings.ui.minute_book import MinuteBookView
+from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
+from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
+from secretariat.features.meetings.ui.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
+from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler
+from secretariat.ui.context import UiContext
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import make_stack, row
+from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_NARROW_BELOW = 1100
+_MIN_DETAIL_WIDTH = 640
+
+
+class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
+    """Show the meetings in the main window. All reads and writes go through the application."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self.app = context.opened
+        self._requested_id: int | None = None
+        self._is_editing_minutes = False
+        self.list = MeetingList()
+        self.view = MeetingView()
+        self.record_actions = MeetingActions(self)
+        self.editing = MeetingEditorController(self)
+        self._empty = EmptyState("meeting", _("Choose a meeting"), _("Its preparation appears here."))
+        self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
+        self.setLayout(row(self.list, (self.right, 1), spacing=0))
+        # Keep hidden sub-views from widening the window.
+        self.right.setMinimumWidth(_MIN_DETAIL_WIDTH)
+        self._list_query, self._meeting_query = (
+            LiveQuery(self, context, load_meeting_list, self._show_rows),
+            LiveQuery(self, context),
+        )
+        self.right.currentChanged.connect(self._on_subview_changed)
+        connect_page_signals(self)
+
+    # Called by the main window
+
+    def search_field(self) -> SearchField | None:
+        return None if self.list.isHidden() else self.list.search
+
+    def handle_scan(self, code: str) -> bool:
+        """Pass a scanned code to the current sub-view. Return whether it was handled."""
+        current = self.right.currentWidget()
+        return isinstance(current, ScanHandler) and current.handle_scan(code)
+
+    def is_on_meeting(self) -> bool:
+        """Return whether the current sub-view belongs to one existing meeting."""
+        current, built = self.right.currentWidget(), vars(self)
+        if current is built.get("editor"):
+            return not self.editor.is_new
+        return self.view.detail is not None and current not in map(
+            built.get, ("committees", "decisions", "minute_book")
+        )
+
+    def new_record(self) -> None:
+        """Open the form for a new meeting, or for a new decision or volunteer hours if those are shown."""
+        if isinstance(current := self.right.currentWidget(), DecisionsView):
+            current.new_decision()
+            return
+        if getattr(current, "shows_hours", False):
+            self.committees.hours.entry_requested.emit(None)
+            return
+        app = self.app
+
+        def read(_progress: object) -> Any:
+            return app.committees.committees(), app.clock.today(app.association.detail().time_zone)
+
+        act(self.context, read, on_done=self.editing.open_new, owner=self)
+
+    def edit_record(self) -> None:
+        """Edit the meeting shown or, in the minutes editor, the fact under the cursor."""
+        detail, current = self.view.detail, self.right.currentWidget()
+        if isinstance(current, MinutesView):
+            current.actions_.correct_current_fact()
+        elif detail is not None:
+            act(
+                self.context, lambda _p: self.app.committees.committees(), on_done=self.editing.edit_meeting, owner=self
+            )
+
+    def go_to(self, route: Route) -> None:
+        """Open the meeting, register or action that the route names."""
+        match route:
+            case MeetingRoute(meeting_id, step, decision_id, quoted):
+                if quoted is not None:
+                    MinutesSearchHighlighter(self.minutes, meeting_id, quoted)
+                if decision_id is not None:
+                    self.decisions.pending_decision_id = decision_id
+                self._list_query.call_when_loaded(lambda: self._go_to_meeting(meeting_id, step))
+            case NewMeetingRoute():
+                self.new_record()
+            case AttendanceSheetRoute():
+                self._call_when_loaded(self.record_actions.print_attendance)
+            case OnlineVotingRoute():
+                self._call_when_loaded(self.record_actions.open_nearest_evoting)
+            case RelatedVotersRoute():
+                self._call_when_loaded(self.record_actions.show_voter_relations)
+            case CertifiedExtractRoute():
+                self._call_when_loaded(self._ask_extract)
+            case DecisionsRoute(only_late):
+                self._list_query.call_when_loaded(self.show_late_decisions if only_late else self.show_decisions)
+            case MinuteBookRoute():
+                self._list_query.call_when_loaded(self.show_minute_book)
+            case CommitteesRoute():
+                self._list_query.call_when_loaded(partial(self.show_committees, route=route))
+
+    def _go_to_meeting(self, meeting_id: int | None, step: MeetingStep) -> None:
+        if meeting_id is not None:
+            self.show_record(meeting_id)
+        if step is not MeetingStep.PREPARE:
+            self._meeting_query.call_when_loaded(lambda: self._go_to_step_if_shown(meeting_id, step))
+
+    def _go_to_step_if_shown(self, meeting_id: int | None, step: MeetingStep) -> None:
+        """Go to a step, unless the requested meeting no longer exists and another one is shown."""
+        if meeting_id is None or (self.view.detail is not None and self.view.detail.id == meeting_id):
+            self.go_to_step(step)
+
+    def _ask_extract(self) -> None:
+        if self.view.detail is not None:
+            self.record_actions.print_actions.open_extract_dialog(self.view.detail)
+
+    def _call_when_loaded(self, call: Callable[[], object]) -> None:
+        """Call a function once the list and the selected meeting are loaded."""
+        self._list_query.call_when_loaded(lambda: self._meeting_query.call_when_loaded(call))
+
+    def show_record(self, record_id: int) -> None:
+        """Show a meeting, clearing the filters if they hide it."""
+        self._requested_id = record_id
+        if not self.list.select_meeting(record_id):
+            self.list.clear_filters()
+            self.list.select_meeting(record_id)
+        self.right.setCurrentWidget(self.view)
+
+    def show_new(self, meeting_id: int) -> None:
+        """Reload the list and show a newly created meeting."""
+        self.list.clear_filters()  # this reselects the previous meeting, so it must come first
+        self._requested_id = meeting_id
+        self.load()
+
+    def show_saved(self, meeting_id: int) -> None:
+        """Close the editor and show the saved meeting."""
+        self.editor.close_after_save()
+        self.show_new(meeting_id)
+
+    def on_meeting_clicked(self, row: object) -> None:
+        """Leave the committees, decisions or minute book when the already selected meeting is clicked."""
+        is_shown = isinstance(row, MeetingRow) and self.view.detail is not None and row.id == self.view.detail.id
+        if is_shown and isinstance(self.right.currentWidget(), (CommitteesView, DecisionsView, MinuteBookView)):
+            self.show_meeting()
+
+    def get_exportable_list(self) -> ExportableList:
+        """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
+        current = self.right.currentWidget()
+        table = current.shown_list() if isinstance(current, CommitteesView) else super().get_exportable_list()
+        table = table or next(map(build_exportable_list, (current or self.view).findChildren(RowTableView)), None)
+        return table or ExportableList(
+            title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows()
+        )
+
+    def export_rows(self) -> None:
+        """Export the minutes if they are shown, otherwise the current list."""
+        if isinstance(current := self.right.currentWidget(), MinutesView):
+            current.export()
+        else:
+            super().export_rows()
+
+    def print_rows(self) -> None:
+        """Export the minutes if they are shown, otherwise print the current list."""
+        if isinstance(current := self.right.currentWidget(), MinutesView):
+            current.export()
+        else:
+            super().print_rows()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        current = self.right.currentWidget()
+        return current.focus_areas() if isinstance(current, MinutesView) else [self.list, self.right]
+
+    def on_escape(self) -> None:
+        """Handle Escape: go from a sub-view back to the meeting, then to the list."""
+        current = self.right.currentWidget()
+        if current is self.view:
+            self.view.show_side(None)
+            self.list.view.setFocus()
+        elif not (isinstance(current, DecisionsView) and current.close_editor()):
+            self.show_meeting()
+
+    # Loading
+
+    def load(self) -> None:
+        """Reload the list of meetings and the meeting shown."""
+        self._list_query.reload()
+
+    def _show_rows(self, loaded: Any) -> None:
+        rows, today, search_texts = loaded
+        self.list.show_rows(rows, today, self._requested_id, search_texts)
+
+    def on_meeting_selected(self, row: MeetingRow | None) -> None:
+        """Load and show the meeting selected in the list. ``row`` is None if the list is empty."""
+        if row is None:  # the form of the very first meeting may be open
+            self.right.setCurrentIndex(0 if self.view.detail is not None else self.right.currentIndex())
+            return
+        is_other = self.view.detail is None or self.view.detail.id != row.id
+        self._requested_id = row.id
+        self._meeting_query.set_query(partial(load_meeting_overview, meeting_id=row.id), self._on_meeting_loaded)
+        if is_other:
+            self.view.show_side(None)
+            if self.right.currentWidget() is not self.view:
+                self.right.setCurrentWidget(self.view)
+
+    def _on_meeting_loaded(self, overview: MeetingOverviewData) -> None:
+        if overview.detail.id != self._requested_id:
+            return
+        self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
+        if self.right.currentIndex() == 0:
+            self.right.setCurrentWidget(self.view)
+        current = self.right.currentWidget()
+        if isinstance(current, MinutesView):
+            current.open_meeting(overview.detail)
+        elif isinstance(current, ElectoralRollView):
+            current.show_roll(overview.detail, overview.roll)
+
+    # Navigation
+
+    def go_to_step(self, step: str) -> None:
+        """Go to a :class:`MeetingStep` of the meeting shown. Qt signals pass the step as a plain string."""
+        detail, step = self.view.detail, MeetingStep(step)
+        if detail is None:
+            return
+        if step is MeetingStep.PREPARE:
+            self.view.show_side(None)
+            self.view.agenda.items.setFocus()
+        elif step is MeetingStep.CONVENE and detail.sending_id:
+            self.context.go_to(MailingRoute(detail.sending_id))
+        elif step is MeetingStep.CONVENE and detail.to_send_count:
+            self.go_to_step(MeetingStep.REGISTER)
+        elif step is MeetingStep.CONVENE:
+            self.record_actions.compose_convocations()
+        elif step is MeetingStep.SECOND:
+            self.record_actions.call_second_meeting()
+        elif step is MeetingStep.ROLL:
+            if self.view.roll is not None:
+                self.roll.show_roll(detail, self.view.roll)
+            self.right.setCurrentWidget(self.roll)
+            self.roll.table.setFocus()
+        elif step is MeetingStep.PROXIES:
+            self.proxies.open_meeting(detail)
+            self.right.setCurrentWidget(self.proxies)
+        elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_held_today(detail)):
+            self.context.go_to(LiveMeetingRoute(detail.id))
+        elif step is MeetingStep.VOTE and self.record_actions.accepts_evoting():
+            self.record_actions.open_evoting()
+        elif step is MeetingStep.ATTEND:
+            self.attendance.open_meeting(detail)
+            self.right.setCurrentWidget(self.attendance)
+        elif step is MeetingStep.DECISIONS:
+            self.right.setCurrentWidget(self.decisions)
+            self.decisions.show_meeting(detail)
+        elif step is MeetingStep.FOLLOW:
+            self.right.setCurrentWidget(self.decisions)
+            self.decisions.start_follow_up(detail)
+        elif step is MeetingStep.REGISTER:
+            self.register.open_meeting(detail)
+            self.right.setCurrentWidget(self.register)
+        else:
+            if step is MeetingStep.VOTE:
+                self.context.notify(_("Votes are written in the minutes, under each resolution."))
+            self.minutes.open_meeting(detail)
+            self.right.setCurrentWidget(self.minutes)
+            self.minutes.take_focus()
+
+    def show_meeting(self) -> None:
+        """Return to the meeting overview and focus the list."""
+        self.right.setCurrentIndex(1 if self.view.detail is not None else 0)
+        self.list.view.setFocus()
+
+    def _on_subview_changed(self, _index: int) -> None:
+        """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
+        is_writing = isinstance(self.right.currentWidget(), MinutesView)
+        was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
+        self.update_list_visibility()
+        for live in (self._list_query, self._meeting_query):
+            live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
+            if was_writing and not is_writing:
+                live.refresh()
+
+    def update_list_visibility(self) -> None:
+        """Hide the meeting list beside the minutes editor, and beside the volunteer hours in a narrow window."""
+        is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "shows_hours", False)
+        if self.list.isHidden() != (is_hidden := self._is_editing_minutes or is_crowded):
+            self.list.setHidden(is_hidden)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show or hide the meeting list to suit the new width."""
+        super().resizeEvent(event)
+        self.update_list_visibility()
+
+    def show_late_decisions(self) -> None:
+        """Show the late decisions of all meetings."""
+        self.right.setCurrentWidget(self.decisions)
+        self.decisions.show_late()
+        self.decisions.table.setFocus()
+
+    def show_committees(self, *, route: CommitteesRoute | None = None) -> None:
+        """Show the committees and their members, a club's page or the volunteer hours, according to ``route``."""
+        self.right.setCurrentWidget(self.committees)
+        self.committees.go_to(route or CommitteesRoute())
+
+    def show_decisions(self) -> None:
+        """Show the decisions of all meetings."""
+        self.right.setCurrentWidget(self.decisions)
+        self.decisions.show_meeting(None)
+
+    def show_minute_book(self) -> None:
+        """Show the minute book, the list of sealed minutes."""
+        self.right.setCurrentWidget(self.minute_book)
+
+    def open_menu_at(self, position: QPoint) -> None:
+        """Open the actions menu of the meeting shown at a screen position."""
+        self.record_actions.build_menu().popup(position)
+
+
+def connect_page_signals(page: MeetingsPage) -> None:
+    """Connect the signals of the meetings page's widgets to their actions."""
+    editing = page.editing
+    page.list.chosen.connect(page.on_meeting_selected)
+    page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
+    page.list.clicked.connect(page.on_meeting_clicked)
+    page.list.entered.connect(lambda _row: page.view.main.setFocus())
+    page.list.create_requested.connect(page.new_record)
+    page.list.edit_requested.connect(page.edit_record)
+    page.list.committees_requested.connect(page.show_committees)
+    page.list.decisions_requested.connect(page.show_decisions)
+    page.list.minute_book_requested.connect(page.show_minute_book)
+    page.list.route_requested.connect(page.context.go_to)
+    page.list.menu_requested.connect(page.open_menu_at)
+    view = page.view
+    VoteFileDropFilter(page, page.record_actions.open_evoting, page.is_on_meeting)
+    view.main_requested.connect(page.go_to_step)
+    view.step_requested.connect(page.go_to_step)
+    view.documents_requested.connect(page.record_actions.open_documents_menu)
+    view.more_requested.connect(page.record_actions.open_menu)
+    view.agenda.add_requested.connect(lambda: editing.edit_item(None))
+    view.agenda.items.opened.connect(editing.edit_item)
+    view.agenda.items.moved.connect(page.record_actions.move_item)
+    view.agenda.items.removed.connect(page.record_actions.remove_item)
+    view.agenda.suggestions_accepted.connect(page.record_actions.add_suggested_items)
+    view.planning.calendar_requested.connect(page.record_actions.export_calendar)
+    view.documents.announce_requested.connect(lambda: editing.edit_document(None))
+    view.documents.rename_requested.connect(editing.edit_document)
+    view.quorum.roll_requested.connect(lambda: page.go_to_step(MeetingStep.ROLL))

@@ -1,0 +1,152 @@
+"""Edit the resolution of an agenda item: its text, voting method and majority rule."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from typing import Any
+
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.association.rules import MAJORITY_BASE_LABELS, MajorityBase
+from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.voting_method_form import (
+    add_question_fields,
+    build_question_values,
+    parse_question_values,
+)
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rows import ResolutionRow
+from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+AS_STATUTES = ""
+HALF = "1/2+"
+
+
+class ResolutionEditor(RecordEditor):
+    """Edit a resolution and emit a ``SaveResolution`` for the caller to run."""
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._item: AgendaRow | None = None
+        self._resolution: ResolutionRow | None = None
+        self._meeting_id = 0
+        form = FormWidget()
+        form.add("title", _("Title"), QLineEdit(), required=True)
+        form.add("text", _("Text of the resolution"), QPlainTextEdit())
+        add_question_fields(form)
+        form.add(
+            "method",
+            _("How it is voted"),
+            ComboField([(method, _(METHOD_LABELS[method])) for method in VoteProcedure]),
+            6,
+        )
+        form.add("fraction", _("Majority"), ComboField(list_majority_options()), 6)
+        form.add(
+            "base",
+            _("Base of the majority"),
+            ComboField([(base, _(MAJORITY_BASE_LABELS[base])) for base in MajorityBase]),
+            12,
+        )
+        form.add("article", _("Article of the statutes"), QLineEdit(), 6)
+        form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
+        super().__init__(
+            form, self._build_command, title=_("Resolution"), verb=_("Record"), drafts=drafts, parent=parent
+        )
+        fraction = form.fields["fraction"].control
+        assert isinstance(fraction, ComboField)
+        fraction.currentIndexChanged.connect(lambda _index: self._update_rule_fields(fraction.value()))
+
+    def open_resolution(self, detail: MeetingDetail, item: AgendaRow, resolution: ResolutionRow | None) -> None:
+        """Fill the form with an agenda item's resolution, or with defaults if ``resolution`` is None."""
+        self._meeting_id, self._item, self._resolution = detail.id, item, resolution
+        is_late = resolution.is_late if resolution is not None else item.is_late
+        self.form.fields["explanation"].setVisible(is_late)
+        if resolution is None:
+            values: dict[str, Any] = {
+                "title": item.title,
+                "text": item.details,
+                "method": VoteProcedure.SECRET if item.ballot is Ballot.SECRET else VoteProcedure.SHOW_OF_HANDS,
+                "fraction": AS_STATUTES,
+                "base": detail.statutes.majority_base,
+                "article": detail.statutes.articles.get("majority", ""),
+                "explanation": "",
+            }
+        else:
+            rule = resolution.rule
+            values = {
+                "title": resolution.title,
+                "text": resolution.text,
+                "method": resolution.method,
+                "fraction": format_majority_key(rule),
+                "base": rule.base,
+                "article": rule.article,
+                "explanation": resolution.explanation,
+            }
+        values |= build_question_values(resolution.question if resolution is not None else VoteQuestion())
+        self.form.fields["way"].setVisible(resolution is None or resolution.election_id is None)
+        self.begin(values, title=_("Resolution"), draft_name=f"resolution:{item.id}")
+        self._update_rule_fields(values["fraction"])
+
+    def _update_rule_fields(self, fraction: object) -> None:
+        """Disable the base and article fields when the majority is left to the statutes."""
+        for key in ("base", "article"):
+            self.form.fields[key].setEnabled(fraction != AS_STATUTES)
+
+    def _build_command(self, values: dict[str, Any]) -> SaveResolution:
+        item, resolution = self._item, self._resolution
+        assert item is not None
+        rule = None
+        if values["fraction"] != AS_STATUTES:
+            fraction, is_strict = parse_majority_key(values["fraction"])
+            rule = MajorityRule(
+                fraction=fraction,
+                is_strict=is_strict,
+                base=MajorityBase(values["base"]),
+                has_casting_vote=resolution.rule.has_casting_vote if resolution is not None else False,
+                article=values["article"].strip(),
+            )
+        return SaveResolution(
+            meeting_id=self._meeting_id,
+            title=values["title"],
+            text=values["text"],
+            agenda_item_id=item.id,
+            part=item.part,
+            method=VoteProcedure(values["method"]),
+            rule=rule,
+            question=parse_question_values(values),
+            explanation=values["explanation"],
+            resolution_id=resolution.id if resolution is not None else None,
+            version=resolution.version if resolution is not None else None,
+        )
+
+
+def list_majority_options() -> list[tuple[str, str]]:
+    """Return ``(key, label)`` for each majority that can be chosen, that of the statutes first."""
+    return [
+        (AS_STATUTES, _("As the statutes say")),
+        (HALF, _("More than half")),
+        ("2/3", _("Two thirds at least")),
+        ("2/3+", _("More than two thirds")),
+        ("3/4", _("Three quarters at least")),
+        ("3/4+", _("More than three quarters")),
+        ("1", _("Unanimity")),
+    ]
+
+
+def format_majority_key(rule: MajorityRule) -> str:
+    """Return the option key of a majority rule, e.g. ``2/3+``, or ``AS_STATUTES`` if no option matches."""
+    fraction = Fraction(1, 2) if rule.fraction is None else rule.fraction
+    key = f"{fraction}{'+' if rule.is_strict else ''}"
+    return key if key in dict(list_majority_options()) else AS_STATUTES
+
+
+def parse_majority_key(key: str) -> tuple[Fraction, bool]:
+    """Parse an option key such as ``2/3+`` into ``(fraction, whether it must be exceeded)``."""
+    return Fraction(key.removesuffix("+")), key.endswith("+")

@@ -1,0 +1,1 @@
+"""Provide the voter picker that the screens of other features may use."""

@@ -1,0 +1,203 @@
+"""Define the commands that change resolutions, votes and elections."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.formats.table_types import VoteFile
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveResolution:
+    """Add a resolution, or update the one with ``resolution_id``. ``text`` is Markdown.
+
+    Without ``rule`` or ``method``, a new resolution follows the meeting's statutes and an existing one keeps its own.
+    Without ``question``, a new one is voted for or against. ``explanation`` justifies voting on a resolution that was
+    not on the agenda sent (AG-10).
+    """
+
+    meeting_id: int
+    title: str
+    text: str = ""
+    agenda_item_id: int | None = None
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    method: VoteProcedure | None = None
+    rule: MajorityRule | None = None
+    question: VoteQuestion | None = None
+    explanation: str = ""
+    resolution_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if not self.title.strip():
+            check.add_error("title", N_("Give the resolution a title."))
+        fraction = self.rule.fraction if self.rule is not None else None
+        if self.rule is not None and fraction is not None:
+            if not 0 < fraction <= 1:
+                check.add_error("rule", N_("A majority is a fraction between 0 and 1, such as 2/3."))
+            elif fraction == 1 and self.rule.is_strict:
+                check.add_error("rule", N_("Nothing is more than all the votes: choose “at least” for unanimity."))
+        check.finish()
+        if self.question is not None:
+            object.__setattr__(self, "question", self.question.validate())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordCounts:
+    """Replace the manually entered counts of a vote in progress; imported counts are kept.
+
+    ``before`` holds the counts when editing began, so that concurrent changes are preserved.
+    """
+
+    resolution_id: int
+    counts: tuple[GroupTally, ...]
+    before: tuple[GroupTally, ...] | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        keys = [(count.college, count.counted_as) for count in self.counts]
+        channels = {count.counted_as for count in self.counts}
+        if len(set(keys)) < len(keys):
+            raise ValidationError(
+                {"counts": UserError(N_("The same votes are counted twice: keep one line of each kind."))}
+            )
+        if VoteChannel.ALL in channels and channels & {VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY}:
+            raise ValidationError(
+                {"counts": UserError(N_("Count the votes all together, or by way of taking part: not both at once."))}
+            )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordNamedVotes:
+    """Record a roll call. Represented members follow their proxy holder unless they are listed too."""
+
+    resolution_id: int
+    choices: Mapping[int, BallotChoice]
+
+    def __post_init__(self) -> None:
+        if not self.choices:
+            raise ValidationError({"choices": UserError(N_("Nobody was called: name at least one voter."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MarkVoted:
+    """Record that voters cast their own and their proxies' ballots, without recording their choices."""
+
+    party_ids: tuple[int, ...]
+    resolution_id: int | None = None
+    round_id: int | None = None
+
+    def __post_init__(self) -> None:
+        if (self.resolution_id is None) == (self.round_id is None):
+            raise ValueError("a mark belongs to one resolution or to one round")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportOnlineVotes:
+    """Import the files of an e-voting tool: either its ballots, or its voter list and its results."""
+
+    meeting_id: int
+    files: tuple[VoteFile, ...]
+    answers: VoteImportOptions = field(default_factory=VoteImportOptions)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveElection:
+    """Add an election, or update the one with ``election_id``. Fields left None follow the statutes.
+
+    ``mandate_ends_on`` defaults to the committee's usual term; ``lot`` is the renewal group of the seats (CA-3).
+    ``body_id`` may be the kind of a committee to create. ``term_months`` sets the term of the new or existing
+    committee, 0 meaning no limit.
+    """
+
+    meeting_id: int
+    body_id: int | CommitteeKind
+    seats: int
+    title: str = ""
+    agenda_item_id: int | None = None
+    kind: ElectionKind | None = None
+    rounds: int = 2
+    tie_break: TieBreak | None = None
+    is_secret: bool | None = None
+    mandate_ends_on: date | None = None
+    lot: int | None = None
+    term_months: int | None = None
+    election_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.seats < 1:
+            check.add_error("seats", N_("An election fills at least one seat."))
+        if not self.body_id:
+            check.add_error("body_id", N_("Choose the body whose seats are filled."))
+        if self.rounds not in (1, 2, 3):
+            check.add_error("rounds", N_("An election has one, two or three rounds."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveCandidate:
+    """Add a candidate, or update the one with ``candidate_id``; a person may stand for an organisation.
+
+    Omitted names and dates are taken from the party's record. ``position`` is the rank on a list.
+    """
+
+    election_id: int
+    person_id: int | None = None
+    organisation_id: int | None = None
+    name: str = ""
+    list_name: str = ""
+    position: int = 0
+    received_on: date | None = None
+    born_on: date | None = None
+    joined_on: date | None = None
+    statement: str = ""
+    candidate_id: int | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        if self.person_id is None and self.organisation_id is None and not self.name.strip():
+            raise ValidationError({"name": UserError(N_("Choose who stands, or give a name."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordRound:
+    """Record the counts of an election round, in votes.
+
+    ``votes`` is keyed by candidate id (for a list, its first candidate). ``against`` holds the no votes of an approval
+    election. ``before`` holds the counts when editing began, so that concurrent changes are preserved.
+    """
+
+    round_id: int
+    ballot_count: int
+    blank_count: int = 0
+    null_count: int = 0
+    votes: Mapping[int, int]
+    against: Mapping[int, int] = field(default_factory=dict)
+    version: int | None = None
+    before: RecordRound | None = None
+
+    def flatten_counts(self) -> dict[Any, int]:
+        """Return all counts in one dict, keyed by field name, candidate id or, for no votes, negated id."""
+        ballot_counts = {
+            "ballot_count": self.ballot_count,
+            "blank_count": self.blank_count,
+            "null_count": self.null_count,
+        }
+        return {**ballot_counts, **self.votes, **{-id_: votes for id_, votes in self.against.items()}}

@@ -1,0 +1,232 @@
+"""Define the tables of resolutions, votes and elections."""
+
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Json, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.association.rules import MajorityBase, TieBreak
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.voting.rules.enums import (
+    BallotChoice,
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteChannel,
+    VoteProcedure,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+
+
+class Resolution(Record):
+    """Store a text put to the vote, its majority rule and, in ``figures``, its proclaimed result.
+
+    ``fraction`` is exact (« 2/3 »). ``number`` continues across both parts of a mixed assembly (AG-33). ``question`` is
+    a serialised ``VoteQuestion``, None for a for-or-against vote. ``earlier`` lists the previous rounds, each with its
+    ``figures`` and ``advance`` voters. ``settled`` is the letter chosen in a tie. With ``election_id``, the resolution
+    elects all candidates of that election.
+    """
+
+    __tablename__ = "resolution"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    agenda_item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None, index=True)
+    number: Mapped[int]
+    part: Mapped[AssemblyPart] = mapped_column(EnumType(AssemblyPart), default=AssemblyPart.ORDINARY)
+    title: Mapped[str]
+    text: Mapped[str] = mapped_column(Text, default="")
+    method: Mapped[VoteProcedure] = mapped_column(EnumType(VoteProcedure), default=VoteProcedure.SHOW_OF_HANDS)
+    base: Mapped[MajorityBase] = mapped_column(EnumType(MajorityBase), default=MajorityBase.EXPRESSED)
+    fraction: Mapped[str] = mapped_column(default="1/2")
+    is_strict: Mapped[bool] = mapped_column(default=True)
+    has_casting_vote: Mapped[bool] = mapped_column(default=False)
+    article: Mapped[str] = mapped_column(default="")
+    is_late: Mapped[bool] = mapped_column(default=False)  # Added after the convocations were sent (AG-10).
+    state: Mapped[ResolutionState] = mapped_column(EnumType(ResolutionState), default=ResolutionState.PENDING)
+    opened_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    explanation: Mapped[str] = mapped_column(Text, default="")
+    question: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    earlier: Mapped[list[dict[str, Any]] | None] = mapped_column(Json, default=None)
+    settled: Mapped[str] = mapped_column(default="")
+    election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
+    # The text before amendment at the meeting.
+    presented_text: Mapped[str] = mapped_column(Text, default="")
+    amended_by: Mapped[str] = mapped_column(default="")
+
+
+class VoteCount(Record):
+    """Store a resolution's counts for one college and channel; empty and ``all`` if not broken down."""
+
+    __tablename__ = "vote_count"
+    __extra__ = (UniqueConstraint("resolution_id", "college", "counted_as"),)
+
+    resolution_id: Mapped[int] = mapped_column(ForeignKey("resolution.id"), index=True)
+    college: Mapped[str] = mapped_column(default="")
+    counted_as: Mapped[VoteChannel] = mapped_column(EnumType(VoteChannel), default=VoteChannel.ALL)
+    for_count: Mapped[int] = mapped_column(default=0)
+    against_count: Mapped[int] = mapped_column(default=0)
+    abstention_count: Mapped[int] = mapped_column(default=0)
+    blank_count: Mapped[int] = mapped_column(default=0)
+    null_count: Mapped[int] = mapped_column(default=0)
+    boxes: Mapped[dict[str, int] | None] = mapped_column(Json, default=None)
+
+    def set_tally(self, tally: VoteTally) -> None:
+        """Overwrite the stored counts with a tally."""
+        for choice in BallotChoice:
+            setattr(self, f"{choice.value}_count", tally.get_votes(choice))
+        self.boxes = dict(tally.boxes) or None
+
+
+class NamedVote(Record):
+    """Store a member's choice in a non-secret vote. A secret vote leaves only a ``BallotMark`` (AG-31)."""
+
+    __tablename__ = "named_vote"
+    __extra__ = (UniqueConstraint("resolution_id", "party_id"),)
+
+    resolution_id: Mapped[int] = mapped_column(ForeignKey("resolution.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    choice: Mapped[BallotChoice] = mapped_column(EnumType(BallotChoice))
+    votes: Mapped[int] = mapped_column(default=1)
+    counted_as: Mapped[VoteChannel] = mapped_column(EnumType(VoteChannel), default=VoteChannel.ROOM)
+
+
+class Recusal(Record):
+    """Store that a voter takes no part in one resolution, with the reason (CA-8)."""
+
+    __tablename__ = "recusal"
+    __extra__ = (UniqueConstraint("resolution_id", "party_id"),)
+
+    resolution_id: Mapped[int] = mapped_column(ForeignKey("resolution.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    reason: Mapped[str] = mapped_column(default="")
+
+
+class Election(Record):
+    """Store an election that fills seats of a committee at a meeting (AG-27)."""
+
+    __tablename__ = "election"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    agenda_item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None, index=True)
+    body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
+    title: Mapped[str]
+    seats: Mapped[int]
+    kind: Mapped[ElectionKind] = mapped_column(EnumType(ElectionKind), default=ElectionKind.SEVERAL)
+    rounds: Mapped[int] = mapped_column(default=2)
+    tie_break: Mapped[TieBreak] = mapped_column(EnumType(TieBreak), default=TieBreak.OLDEST)
+    is_secret: Mapped[bool] = mapped_column(default=True)
+    mandate_ends_on: Mapped[date | None] = mapped_column(default=None)
+    lot: Mapped[int | None] = mapped_column(default=None)
+    is_closed: Mapped[bool] = mapped_column(default=False)
+
+
+class Candidate(Record):
+    """Store a candidate standing alone, for an organisation or on a list. The dates break ties."""
+
+    __tablename__ = "candidate"
+
+    election_id: Mapped[int] = mapped_column(ForeignKey("election.id"), index=True)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    name: Mapped[str]
+    organisation: Mapped[str] = mapped_column(default="")
+    list_name: Mapped[str] = mapped_column(default="")
+    position: Mapped[int] = mapped_column(default=0)
+    received_on: Mapped[date | None] = mapped_column(default=None)
+    born_on: Mapped[date | None] = mapped_column(default=None)
+    joined_on: Mapped[date | None] = mapped_column(default=None)
+    drawn_rank: Mapped[int | None] = mapped_column(default=None)
+    statement: Mapped[str] = mapped_column(Text, default="")
+    withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    elected_in: Mapped[int | None] = mapped_column(default=None)  # number of the round
+    mandate_id: Mapped[int | None] = mapped_column(ForeignKey("mandate.id"), default=None)
+
+
+class ElectionRound(Record):
+    """Store one round of an election with its ballot counts."""
+
+    __tablename__ = "election_round"
+    __extra__ = (UniqueConstraint("election_id", "number"),)
+
+    election_id: Mapped[int] = mapped_column(ForeignKey("election.id"), index=True)
+    number: Mapped[int]
+    state: Mapped[RoundState] = mapped_column(EnumType(RoundState), default=RoundState.OPEN)
+    opened_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    ballot_count: Mapped[int] = mapped_column(default=0)
+    blank_count: Mapped[int] = mapped_column(default=0)
+    null_count: Mapped[int] = mapped_column(default=0)
+    figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+
+
+class CandidateVotes(Record):
+    """Store a candidate's votes in one round. ``against`` counts the no votes of an approval election."""
+
+    __tablename__ = "candidate_votes"
+    __extra__ = (UniqueConstraint("round_id", "candidate_id"),)
+
+    round_id: Mapped[int] = mapped_column(ForeignKey("election_round.id"), index=True)
+    candidate_id: Mapped[int] = mapped_column(ForeignKey("candidate.id"), index=True)
+    votes: Mapped[int] = mapped_column(default=0)
+    against: Mapped[int] = mapped_column(default=0)
+
+
+class BallotMark(Record):
+    """Store that a voter voted in a resolution or round and by which channel, never the choice (AG-31)."""
+
+    __tablename__ = "ballot_mark"
+    __extra__ = (
+        UniqueConstraint("resolution_id", "party_id"),
+        UniqueConstraint("round_id", "party_id"),
+    )
+
+    resolution_id: Mapped[int | None] = mapped_column(ForeignKey("resolution.id"), default=None, index=True)
+    round_id: Mapped[int | None] = mapped_column(ForeignKey("election_round.id"), default=None, index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    votes: Mapped[int] = mapped_column(default=1)
+    counted_as: Mapped[VoteChannel] = mapped_column(EnumType(VoteChannel), default=VoteChannel.ROOM)
+
+
+class OnlineVote(Record):
+    """Store one imported file of online or postal votes; ``digest`` identifies its stored content.
+
+    ``meanings`` holds the user's mapping of the columns and values of that ``layout``, and the chair's rulings on
+    changed texts and lapsed proxies (``queries/advance_vote_issues.py``). ``first_at`` and ``last_at`` are the times of
+    the first and last response; ``aside_count`` is the number of responses not counted.
+    """
+
+    __tablename__ = "online_vote"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    taken_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    counted_as: Mapped[VoteChannel] = mapped_column(EnumType(VoteChannel))
+    file_name: Mapped[str]
+    digest: Mapped[str]
+    layout: Mapped[str]
+    meanings: Mapped[dict[str, Any]] = mapped_column(Json)
+    first_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    last_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    voter_count: Mapped[int]
+    votes: Mapped[int]
+    aside_count: Mapped[int]
+
+
+class OnlineBox(Record):
+    """Store the totals and voters imported for round ``number`` of a poll, with no link between them.
+
+    ``counts`` holds votes by college and answer. ``voters`` holds ``[party id, votes, caster's id]``, ordered by id.
+    """
+
+    __tablename__ = "online_box"
+
+    online_vote_id: Mapped[int] = mapped_column(ForeignKey("online_vote.id"), index=True)
+    resolution_id: Mapped[int | None] = mapped_column(ForeignKey("resolution.id"), default=None, index=True)
+    election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
+    number: Mapped[int]
+    counts: Mapped[dict[str, Any]] = mapped_column(Json)
+    voters: Mapped[list[Any]] = mapped_column(Json)

@@ -1,0 +1,408 @@
+"""Load elections with their candidates, eligibility warnings and rounds."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.statement_cache import load_records_by
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes, VotingRightsCutoff
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.queries import load_committee_mandates, load_mandates_in_office
+from secretariat.features.committees.rules import do_periods_overlap, get_mandate_end
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rows import AnnouncedElection
+from secretariat.features.meetings.rules import Reason, compute_roll_reference_date
+from secretariat.features.meetings.voting.models import (
+    BallotMark,
+    Candidate,
+    CandidateVotes,
+    Election,
+    ElectionRound,
+    OnlineBox,
+)
+from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
+from secretariat.features.meetings.voting.rules.election_round_snapshot import RoundFigures
+from secretariat.features.meetings.voting.rules.election_winners import (
+    Contender,
+    RoundCount,
+    count_vacant_seats,
+    find_list_heads,
+    keeps_seat,
+)
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
+from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import build_round_count
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules import Gender, State, infer_gender
+
+_OUTGOING_MONTHS = 6  # Such a mandate ends closer to this annual assembly than to the next.
+_MAX_MANDATE_GAP_DAYS = 62
+"""Longest gap between successive mandates; assemblies do not fall on the same date each year."""
+
+
+def load_election_rows(session: Session, meeting_id: int, today: date) -> tuple[ElectionRow, ...]:
+    """Load a meeting's elections in order of creation."""
+    query = select(Election).where(Election.meeting_id == meeting_id).order_by(Election.id)
+    return tuple(load_election_row(session, election, today) for election in session.scalars(query))
+
+
+def load_election_row(session: Session, election: Election, today: date) -> ElectionRow:
+    """Load an election for display, with its candidates and rounds."""
+    meeting = session.get_one(Meeting, election.meeting_id)
+    candidates = load_candidates(session, election.id)
+    rounds = load_round_rows(session, election.id)
+    body = session.get_one(Committee, election.body_id)
+    return copy_fields(
+        ElectionRow,
+        election,
+        body=body.name,
+        ends_on=compute_mandate_end(election, meeting, body),
+        term_months=None if election.mandate_ends_on else body.term_months,
+        candidates=load_candidate_rows(session, meeting, election, candidates, today),
+        round_rows=rounds,
+        vacant=count_vacant_seats(election.seats, candidates),
+        needs_next=needs_another_round(election, candidates, rounds),
+    )
+
+
+def compute_mandate_end(election: Election, meeting: Meeting, body: Committee) -> date | None:
+    """Compute when the elected mandates end: the election's set date, else meeting date plus term.
+
+    Returns None if there is neither a set date nor a term.
+    """
+    return election.mandate_ends_on or (add_months(meeting.held_on, body.term_months) if body.term_months else None)
+
+
+def needs_another_round(election: Election, candidates: Sequence[Candidate], rounds: Sequence[RoundRow]) -> bool:
+    """Return whether an election needs a round: none was held, or seats and candidates remain."""
+    if not rounds:
+        return election.kind is not ElectionKind.TOGETHER
+    last = rounds[-1]
+    is_over = election.is_closed or last.number >= election.rounds
+    if is_over or last.state is RoundState.OPEN or not list_contenders(candidates):
+        return False
+    is_list = election.kind is ElectionKind.LIST
+    return not any(map(keeps_seat, candidates)) if is_list else count_vacant_seats(election.seats, candidates) > 0
+
+
+def load_candidates(session: Session, election_id: int) -> list[Candidate]:
+    """Load an election's candidates, sorted by list, position and name."""
+    order = Candidate.list_name, Candidate.position, Candidate.name
+    return load_records_by(session, Candidate.election_id, election_id, *order)
+
+
+def load_candidate_rows(
+    session: Session, meeting: Meeting, election: Election, candidates: Iterable[Candidate], today: date
+) -> tuple[CandidateRow, ...]:
+    """Load candidates for display, with current eligibility warnings unless the election is closed."""
+    records = tuple(candidates)
+    warnings = {} if election.is_closed else compute_candidate_warnings(session, meeting, election, records, today)
+    people = select(Party.id, Party.civility).where(Party.id.in_([candidate.person_id or 0 for candidate in records]))
+    genders = {row.id: infer_gender(row.civility) for row in session.execute(people)}
+    return tuple(
+        copy_fields(
+            CandidateRow,
+            candidate,
+            warnings=warnings.get(candidate.id, ()),
+            gender=genders.get(candidate.person_id, Gender.NONE),
+        )
+        for candidate in records
+    )
+
+
+def load_rounds(session: Session, election_id: int) -> list[ElectionRound]:
+    return load_records_by(session, ElectionRound.election_id, election_id, ElectionRound.number)
+
+
+def load_round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
+    """Load an election's rounds in order, with each candidate's votes."""
+    rows = []
+    for round_ in load_rounds(session, election_id):
+        marks = select(func.count(), func.coalesce(func.sum(BallotMark.votes), 0)).where(
+            BallotMark.round_id == round_.id
+        )
+        voted_count, voted_votes = session.execute(marks).one()
+        counted = load_candidate_votes(session, round_.id)
+        rows.append(
+            copy_fields(
+                RoundRow,
+                round_,
+                votes={row.candidate_id: row.votes for row in counted},
+                against={row.candidate_id: row.against for row in counted if row.against},
+                online=load_online_count(session, round_),
+                voted_count=voted_count,
+                voted_votes=voted_votes,
+                figures=RoundFigures.from_json(round_.figures) if round_.figures else None,
+            )
+        )
+    return tuple(rows)
+
+
+def load_online_count(session: Session, round_: ElectionRound) -> RoundCount:
+    """Load the totals of the ballots cast online or by post in an election round."""
+    query = select(OnlineBox.counts).filter_by(election_id=round_.election_id, number=round_.number)
+    return sum_imported_counts(session, round_.election_id, session.scalars(query))
+
+
+def sum_imported_counts(
+    session: Session, election_id: int, boxes: Iterable[Mapping[str, Mapping[str, int]]]
+) -> RoundCount:
+    """Add up an election's imported counts, crediting a list's votes to its current first candidate."""
+    count = build_round_count(sum((Counter(counts.get("", {})) for counts in boxes), Counter()))
+    if not count.votes or session.get_one(Election, election_id).kind is not ElectionKind.LIST:
+        return count
+    candidates = load_candidates(session, election_id)
+    heads = {head.list_name: head.id for head in find_list_heads(list_contenders(candidates))}
+    votes: Counter[int] = Counter()
+    for candidate in candidates:
+        if candidate.id in count.votes:
+            votes[heads.get(candidate.list_name, candidate.id)] += count.votes[candidate.id]
+    return replace(count, votes=dict(votes))
+
+
+def load_candidate_votes(session: Session, round_id: int) -> list[CandidateVotes]:
+    return load_records_by(session, CandidateVotes.round_id, round_id, CandidateVotes.candidate_id)
+
+
+def find_open_round(session: Session, meeting_id: int) -> ElectionRound | None:
+    """Find the election round in progress at a meeting, or None."""
+    query = select(ElectionRound).join(Election, Election.id == ElectionRound.election_id)
+    query = query.where(Election.meeting_id == meeting_id, ElectionRound.state == RoundState.OPEN)
+    return session.scalar(query.limit(1))
+
+
+def list_contenders(candidates: Iterable[Candidate]) -> tuple[Contender, ...]:
+    """Return the candidates that can still receive votes: neither elected nor withdrawn."""
+    return tuple(
+        copy_fields(Contender, candidate)
+        for candidate in candidates
+        if candidate.elected_in is None and candidate.withdrawn_at is None
+    )
+
+
+def compute_candidate_warnings(
+    session: Session, meeting: Meeting, election: Election, candidates: Iterable[Candidate], today: date
+) -> dict[int, tuple[Reason, ...]]:
+    """Check candidates against the statutes and return eligibility warnings by candidate id.
+
+    The warnings are only shown; the chair decides.
+    """
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    board_statutes = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
+    running = [candidate for candidate in candidates if candidate.withdrawn_at is None]
+    members = {candidate.id: candidate.organisation_id or candidate.person_id for candidate in running}
+    party_ids = [party_id for party_id in members.values() if party_id is not None]
+    membership_warnings = _check_memberships(session, statutes, party_ids, meeting.held_on, today)
+    seat_holder_ids = load_seated_organisation_ids(session, election.body_id, meeting.held_on)
+    groups = _load_group_ids(session, [*party_ids, *seat_holder_ids])
+    seated = find_conflicting_mandates(session, meeting, election)
+    due_on = meeting.candidacies_due_on
+    if due_on is None and meeting.kind in ASSEMBLIES:
+        due_on = meeting.held_on - timedelta(days=statutes.compute_candidacy_closing_days(meeting.held_on))
+    warnings: dict[int, tuple[Reason, ...]] = {}
+    for candidate in running:
+        reasons = [seated[candidate.person_id]] if candidate.person_id in seated else []
+        if due_on is not None and candidate.received_on is not None and candidate.received_on > due_on:
+            reasons.append((_LATE, {"date": format_short_date(due_on)}))
+        if members[candidate.id] in membership_warnings:
+            reasons += membership_warnings[members[candidate.id]]
+        else:
+            reasons.append((_NOT_A_MEMBER, {}))
+        reasons += _check_age_and_mandates(session, statutes, candidate.person_id, election.body_id, meeting.held_on)
+        if candidate.organisation_id is not None:
+            other_ids = [*seat_holder_ids, *(other.organisation_id for other in running if other is not candidate)]
+            reasons += _check_seat_limits(board_statutes, candidate.organisation_id, other_ids, groups)
+        warnings[candidate.id] = tuple(reasons)
+    return warnings
+
+
+def _check_memberships(
+    session: Session, statutes: Statutes, party_ids: Sequence[int], held_on: date, today: date
+) -> dict[int | None, list[Reason]]:
+    """Return the warnings about seniority and unpaid dues by party id; parties that are not members have no entry."""
+    paid_by = held_on
+    if statutes.reference_day is VotingRightsCutoff.MONTH_BEFORE:
+        paid_by = compute_roll_reference_date(statutes, held_on=held_on, convened_on=None, fixed_on=None, today=today)
+    dues_statuses = load_dues_statuses(session, min(today, paid_by), party_ids) if party_ids else {}
+    months = statutes.standing_seniority_months
+    warnings: dict[int | None, list[Reason]] = {}
+    for party_id, since in load_join_dates(session, party_ids).items():
+        reasons: list[Reason] = []
+        if months and (since is None or add_months(since, months) > held_on):
+            reasons.append(
+                _build_seniority_warning(since, months, statutes.articles.get("standing_seniority_months", ""))
+            )
+        dues_status = dues_statuses.get(party_id)
+        if statutes.candidates_up_to_date and dues_status is not None and not dues_status.is_up_to_date:
+            reasons.append((_UNPAID, {}))
+        warnings[party_id] = reasons
+    return warnings
+
+
+def _check_age_and_mandates(
+    session: Session, statutes: Statutes, person_id: int | None, body_id: int, held_on: date
+) -> list[Reason]:
+    """Return warnings if a person is too young to stand, or has reached the limit of successive mandates."""
+    reasons: list[Reason] = []
+    person = session.get(Party, person_id) if statutes.standing_age and person_id else None
+    if person and person.born_on and add_months(person.born_on, 12 * statutes.standing_age) > held_on:
+        reasons.append((_TOO_YOUNG, {"age": statutes.standing_age}))
+    limit = statutes.max_successive_mandates
+    if limit is not None and person_id is not None:
+        mandate_count = count_successive_mandates(session, body_id, person_id, held_on)
+        if mandate_count >= limit:
+            reasons.append((_TOO_MANY_MANDATES, {"held": mandate_count, "limit": limit}))
+    return reasons
+
+
+def _check_seat_limits(
+    statutes: Statutes, organisation_id: int, other_ids: Sequence[int | None], groups: Mapping[int, int]
+) -> list[Reason]:
+    """Return warnings if an organisation, or its group, could get more seats than the statutes allow.
+
+    Args:
+        other_ids: The organisation of every seat that stays taken and of every other candidate.
+        groups: The head of the group, by organisation id.
+    """
+    reasons: list[Reason] = []
+    limit = statutes.seats_per_organisation
+    if limit is not None and other_ids.count(organisation_id) >= limit:
+        reasons.append((_SEATS_PER_ORGANISATION, {"limit": limit}))
+    group_id = groups.get(organisation_id, organisation_id)
+    group_seats = sum(groups.get(other_id, other_id) == group_id for other_id in other_ids if other_id is not None)
+    if statutes.seats_per_group is not None and group_seats >= statutes.seats_per_group:
+        reasons.append((_SEATS_PER_GROUP, {"limit": statutes.seats_per_group}))
+    return reasons
+
+
+def is_outgoing(mandate: Mandate, day: date) -> bool:
+    """Return whether a running mandate is due to end within six months after a date.
+
+    Assembly dates vary from year to year, so a re-election on that date ends such a mandate.
+    """
+    end, is_running = mandate.planned_end_on, mandate.ended_on is None and mandate.starts_on < day
+    return is_running and end is not None and day < end <= add_months(day, _OUTGOING_MONTHS)
+
+
+def find_conflicting_mandates(session: Session, meeting: Meeting, election: Election) -> dict[int | None, Reason]:
+    """Map person ids to a warning about an existing mandate that prevents their election (CA-1)."""
+    day = meeting.held_on
+    return {
+        mandate.person_id: (
+            _ALREADY_SEATED if mandate.starts_on < day else _HAS_FUTURE_MANDATE,
+            {"date": format_short_date(mandate.starts_on)},
+        )
+        for mandate in load_committee_mandates(session, election.body_id)
+        if not is_outgoing(mandate, day)
+        and do_periods_overlap(
+            (mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on)),
+            (day, election.mandate_ends_on),
+        )
+    }
+
+
+_ALREADY_SEATED = N_("already sits since {date}: first end that mandate under “Bodies”")
+_HAS_FUTURE_MANDATE = N_("already has a mandate from {date}: first correct its dates or remove it under “Bodies”")
+_LATE = N_("candidacy received after {date}")
+_NOT_A_MEMBER = N_("not a member")
+_TOO_RECENT = N_("member since {since}, may stand from {day} on: {months} months are needed{article}")
+_SENIORITY_UNKNOWN = N_("nobody knows since when a member: {months} months are needed to stand{article}")
+_TOO_YOUNG = N_("not yet {age} years old")
+_UNPAID = N_("dues not paid")
+_TOO_MANY_MANDATES = N_("{held} mandates in succession, {limit} at most")
+_SEATS_PER_ORGANISATION = N_("seats of the same organisation: {limit} at most")
+_SEATS_PER_GROUP = N_("seats of the same group of companies: {limit} at most")
+
+
+# Warnings that neither a payment nor another candidate's withdrawal can resolve before the vote.
+_DISQUALIFYING = frozenset((_LATE, _NOT_A_MEMBER, _TOO_RECENT, _SENIORITY_UNKNOWN, _TOO_YOUNG, _TOO_MANY_MANDATES))
+
+
+def filter_disqualifying_warnings(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+    """Keep the warnings that disqualify a candidate when the statutes enforce eligibility."""
+    return tuple(reason for reason in reasons if reason[0] in _DISQUALIFYING)
+
+
+def filter_personal_warnings(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+    """Keep the candidate warnings that remain relevant after the election, dropping those about seats."""
+    return tuple(
+        reason
+        for reason in reasons
+        if reason[0] not in (_ALREADY_SEATED, _HAS_FUTURE_MANDATE, _SEATS_PER_ORGANISATION, _SEATS_PER_GROUP)
+    )
+
+
+def _build_seniority_warning(since: date | None, months: int, article: str) -> Reason:
+    values = {"months": months, "article": f" ({article})" if article else ""}
+    if since is None:
+        return _SENIORITY_UNKNOWN, values
+    return _TOO_RECENT, {
+        "since": format_short_date(since),
+        "day": format_short_date(add_months(since, months)),
+        **values,
+    }
+
+
+def load_join_dates(session: Session, party_ids: Iterable[int]) -> dict[int, date | None]:
+    """Load the joining date of each party with an active membership, by party id."""
+    query = select(Membership.party_id, Membership.joined_on).where(
+        Membership.party_id.in_(tuple(party_ids)), Membership.state == State.ACTIVE
+    )
+    return {row.party_id: row.joined_on for row in session.execute(query.order_by(Membership.id))}
+
+
+def count_successive_mandates(session: Session, body_id: int, person_id: int, on: date) -> int:
+    """Count a person's consecutive mandates in a committee up to a date."""
+    query = select(Mandate).where(Mandate.body_id == body_id, Mandate.person_id == person_id, Mandate.starts_on < on)
+    count, start = 0, on
+    for mandate in session.scalars(query.order_by(Mandate.starts_on.desc())):
+        end = get_mandate_end(mandate.planned_end_on, mandate.ended_on)
+        if end is not None and (start - end).days > _MAX_MANDATE_GAP_DAYS:
+            break
+        count, start = count + 1, mandate.starts_on
+    return count
+
+
+def load_seated_organisation_ids(session: Session, body_id: int, held_on: date) -> list[int | None]:
+    """Load the organisation id, or None, of each committee seat that stays occupied after a meeting."""
+    return [
+        seat.organisation_id
+        for seat in load_mandates_in_office(session, body_id, held_on)
+        if (end := get_mandate_end(seat.planned_end_on, seat.ended_on)) is None or end > held_on
+    ]
+
+
+def _load_group_ids(session: Session, party_ids: Iterable[int | None]) -> dict[int, int]:
+    """Map each organisation id to its parent's id, or to itself if it has no parent."""
+    wanted = tuple({party_id for party_id in party_ids if party_id is not None})
+    query = select(Party.id, Party.parent_id).where(Party.id.in_(wanted))
+    return {row.id: row.parent_id or row.id for row in session.execute(query)}
+
+
+def load_announced_elections(session: Session, meeting_id: int) -> tuple[AnnouncedElection, ...]:
+    """Load a meeting's upcoming elections with their candidates' names, for the convocation."""
+    return tuple(
+        AnnouncedElection(
+            title=election.title,
+            seats=election.seats,
+            candidates=tuple(
+                f"{candidate.name} ({candidate.organisation})" if candidate.organisation else candidate.name
+                for candidate in load_candidates(session, election.id)
+                if candidate.withdrawn_at is None
+            ),
+        )
+        for election in load_records_by(session, Election.meeting_id, meeting_id, Election.id)
+        if not election.is_closed
+    )

@@ -1,0 +1,307 @@
+"""Load imported e-voting files and the data that new files are matched with."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.statement_cache import load_records_by
+from secretariat.features.association.rules.signed_qr_codes import compute_code_signature
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
+from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import count_vacant_seats
+from secretariat.features.meetings.voting.rules.electorate import build_electorate
+from secretariat.features.meetings.voting.rules.enums import (
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteChannel,
+    VoteProcedure,
+    VotingMethod,
+)
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    VOTE_OVER_REASON,
+    ElectionRoundSetup,
+    Poll,
+    VoteImportContext,
+    VoteImportSummary,
+    VoterContact,
+    build_poll_key,
+)
+from secretariat.features.meetings.voting.rules.evoting.summary_text import (
+    format_advance_ballot_count,
+    format_late_count_note,
+    format_vote_import_summary,
+)
+from secretariat.features.meetings.voting.rules.evoting.voter_matching import VoterLookup
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries import load_contacts
+
+RULING_KEY_PREFIX = "ruled|"  # Marks the ``meanings`` keys that hold rulings rather than column mappings.
+_TOKEN_LENGTH = 15  # Same length as LimeSurvey's own tokens.
+
+
+def load_vote_imports(session: Session, meeting_id: int) -> list[OnlineVote]:
+    """Load the vote files imported for a meeting, oldest first."""
+    return load_records_by(session, OnlineVote.meeting_id, meeting_id, OnlineVote.id)
+
+
+def describe_vote_imports(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
+    """Describe each imported vote file that has voters, for the minutes of a meeting."""
+    zone = ZoneInfo(meeting.time_zone)
+    files = [file for file in load_vote_imports(session, meeting.id) if file.voter_count]
+    poll_titles = [
+        tuple(_load_poll_title(session, box) for box in load_imported_boxes(session, file.id)) for file in files
+    ]
+    are_alike = len(set(poll_titles)) < 2
+    return tuple(
+        format_vote_import_summary(
+            copy_fields(VoteImportSummary, file, polls=frozenset(), waiting={}),
+            meeting.held_on,
+            zone,
+            closed_at,
+            () if are_alike else titles,
+        )
+        for file, titles in zip(files, poll_titles, strict=True)
+    )
+
+
+def _load_poll_title(session: Session, box: OnlineBox) -> str:
+    if box.election_id is not None:
+        return session.get_one(Election, box.election_id).title
+    return session.get_one(Resolution, box.resolution_id).title
+
+
+def describe_imported_round_ballots(
+    session: Session, meeting: Meeting, round_: ElectionRound, closed_at: datetime | None
+) -> tuple[str, ...]:
+    """Describe an election round's imported ballots for the minutes, noting an import after closing."""
+    ballots, last = Counter[VoteChannel](), None
+    for box, channel in load_round_ballot_boxes(session, round_.election_id, round_.number):
+        if box.voters:  # A file without voters holds the count made in the room.
+            ballots[channel] += sum(votes for _party_id, votes, _by in box.voters)
+            last = session.get_one(OnlineVote, box.online_vote_id).taken_at
+    sentences = [format_advance_ballot_count(count, channel) for channel, count in ballots.items()]
+    if last is not None and closed_at is not None and last >= closed_at:
+        sentences.append(format_late_count_note(last, ZoneInfo(meeting.time_zone)))
+    return tuple(sentences)
+
+
+def load_voters_imported_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:
+    """Load the ids of the parties whose first vote was imported after an instant; empty for None."""
+    later, sooner = set[int](), set[int]()
+    for file in load_vote_imports(session, meeting_id) if at is not None else ():
+        target = later if at is not None and file.taken_at > at else sooner
+        target.update(voter[0] for box in load_imported_boxes(session, file.id) for voter in box.voters)
+    return frozenset(later - sooner)
+
+
+def load_round_ballot_boxes(session: Session, election_id: int, number: int) -> list[tuple[OnlineBox, VoteChannel]]:
+    """Load the imported ballot boxes of an election round, each with its voting channel."""
+    query = select(OnlineBox, OnlineVote.counted_as).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    query = query.where(OnlineBox.election_id == election_id, OnlineBox.number == number)
+    return [(box, channel) for box, channel in session.execute(query.order_by(OnlineBox.id))]
+
+
+def has_imported_ballots(session: Session, owner: InstrumentedAttribute[int | None], id_: int) -> bool:
+    """Return whether voters and counts were imported for a resolution or an election.
+
+    ``owner`` is the resolution or election column that ``id_`` refers to.
+    """
+    return any(box.counts and box.voters for box in load_records_by(session, owner, id_, OnlineBox.id))
+
+
+def count_imported_votes_before(session: Session, resolution_id: int, number: int, at: datetime) -> int:
+    """Count the votes of a resolution's round from files whose last response precedes an instant."""
+    query = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    query = query.where(OnlineBox.resolution_id == resolution_id, OnlineBox.number == number)
+    lists = session.scalars(query.where(func.coalesce(OnlineVote.last_at, OnlineVote.taken_at) < at))
+    return sum(votes for voters in lists for _party_id, votes, _by in voters)
+
+
+def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
+    """Map each proxy giver's id to the id of the holder that cast the giver's imported votes."""
+    return {party_id: by for box in boxes for party_id, _votes, by in box.voters if party_id != by}
+
+
+def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetime, today: date) -> VoteImportContext:
+    """Load the polls, voter identifiers and earlier imports needed to import a meeting's e-voting file."""
+    live_meeting = queries.add_advance_voters(
+        session, live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
+    )
+    roll = load_roll_detail(session, meeting, live_meeting.statutes, today)
+    ids = {elector.party_id for elector in live_meeting.electors}
+    voter_contacts = {
+        row.id: copy_fields(VoterContact, row, token=_derive_voter_token(live_meeting, row.id))
+        for row in load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
+        if row.id in ids
+    }
+    party_emails = session.execute(select(Party.id, Party.email).where(Party.email != ""))
+    people = VoterLookup(
+        identifiers=[
+            *((elector.party_id, elector.number) for elector in live_meeting.electors),
+            *((party_id, contact.token) for party_id, contact in voter_contacts.items()),
+            *((party_id, contact.email) for party_id, contact in voter_contacts.items()),
+            *((party_id, email) for party_id, email in party_emails if party_id in ids),
+            *(
+                (contact.organisation_id, contact.email)
+                for contact in load_contacts(session, today)
+                if contact.organisation_id in ids
+            ),
+        ],
+        names=[
+            (elector.party_id, text)
+            for elector in live_meeting.electors
+            for text in (elector.name, elector.representative)
+        ],
+    )
+    polls = (
+        *_iter_resolution_polls(session, meeting, live_meeting),
+        *_iter_election_polls(session, meeting, live_meeting),
+    )
+    remembered: dict[str, dict[str, str]] = {}
+    elsewhere = {}
+    query = select(OnlineVote, Meeting.title).join(Meeting, Meeting.id == OnlineVote.meeting_id)
+    for file, title in session.execute(query.order_by(OnlineVote.id)):
+        is_same_meeting = file.meeting_id == meeting.id
+        if file.layout:
+            # A column ignored for another meeting may still matter for this one.
+            remembered[file.layout] = {
+                key: meaning
+                for key, meaning in file.meanings.items()
+                if (meaning or is_same_meeting) and not key.startswith(RULING_KEY_PREFIX)
+            }
+        if not is_same_meeting:
+            elsewhere[file.digest] = title
+    return VoteImportContext(
+        live_meeting=live_meeting,
+        polls=polls,
+        people=people,
+        contacts=voter_contacts,
+        imports=tuple(
+            _load_import_summary(session, vote_import, polls) for vote_import in load_vote_imports(session, meeting.id)
+        ),
+        remembered=remembered,
+        elsewhere=elsewhere,
+        is_past=meeting.held_on < today,
+    )
+
+
+def _derive_voter_token(live_meeting: LiveMeetingDetail, party_id: int) -> str:
+    """Derive a voter's token from the association's key, so it is unguessable and need not be stored."""
+    return compute_code_signature(live_meeting.codes.key, f"VOTE|{live_meeting.meeting.reference}|{party_id}")[
+        :_TOKEN_LENGTH
+    ]
+
+
+def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
+    moment = live_meeting.snapshot()
+    agenda = meeting_queries.load_agenda_records(session, meeting.id)
+    to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
+    for row in queries.load_resolution_rows(session, meeting.id):
+        is_barred = live_meeting.statutes.advance_for_elections_only and row.election_id is None
+        blocked_reason = N_("the statutes let only elections be voted this way") if is_barred else ""
+        recused = frozenset(recusal.party_id for recusal in row.recused)
+        cast = {party_id: vote.counted_as for party_id, vote in queries.load_named_votes(session, row.id).items()}
+        marks = queries.load_ballot_marks(session, resolution_id=row.id)
+        cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+        boxes = load_records_by(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
+        is_empty = row.stage.voting_method is VotingMethod.FOR_AGAINST and not (
+            row.election_id or row.text.strip() or cast
+        )
+        if is_empty and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
+            blocked_reason = N_("enter its candidates first, or the text to be voted")
+        yield Poll(
+            id=row.id,
+            title=row.title,
+            number=row.number,
+            round=row.stage.number,
+            stage=row.stage,
+            scales=queries.load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
+            is_secret=row.method is VoteProcedure.SECRET,
+            blocked_reason=blocked_reason
+            if row.state in (ResolutionState.PENDING, ResolutionState.OPEN)
+            else VOTE_OVER_REASON,
+            is_running=row.state is ResolutionState.OPEN,
+            is_online_only=row.method is VoteProcedure.ELECTRONIC,
+            recused=recused,
+            cast=cast,
+            carried=frozenset(map_givers_to_holders(box for box in boxes if box.number == row.stage.number)),
+            counted=queries.load_counts(session, row.id),
+        )
+
+
+def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    for election in load_records_by(session, Election.meeting_id, meeting.id, Election.id):
+        if election.kind is ElectionKind.TOGETHER:
+            continue
+        candidates = election_queries.load_candidates(session, election.id)
+        rounds = election_queries.load_round_rows(session, election.id)
+        is_running = bool(rounds) and rounds[-1].state is RoundState.OPEN
+        number = len(rounds) + (not is_running)
+        contenders = election_queries.list_contenders(candidates)
+        is_due = (
+            bool(contenders)
+            and not election.is_closed
+            and election_queries.needs_another_round(election, candidates, rounds)
+        )
+        boxes = load_round_ballot_boxes(session, election.id, number)
+        cast = {voter[0]: channel for box, channel in boxes for voter in box.voters}
+        if is_running:
+            marks = queries.load_ballot_marks(session, round_id=rounds[-1].id)
+            cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+        yield Poll(
+            id=election.id,
+            title=election.title,
+            round=number,
+            seats=copy_fields(
+                ElectionRoundSetup,
+                election,
+                seats=count_vacant_seats(election.seats, candidates),
+                is_first_absolute=statutes.first_round_is_absolute,
+                contenders=contenders,
+                organisations={candidate.id: candidate.organisation for candidate in candidates},
+            ),
+            is_secret=election.is_secret,
+            blocked_reason=""
+            if is_running or is_due
+            else VOTE_OVER_REASON
+            if election.is_closed or rounds
+            else N_("nobody stands yet"),
+            is_running=is_running,
+            cast=cast,
+            carried=frozenset(map_givers_to_holders(box for box, _way in boxes)),
+        )
+
+
+def get_box_poll_key(box: OnlineBox) -> str:
+    """Return the key of the resolution or election that an imported ballot box belongs to."""
+    return build_poll_key(box.election_id or box.resolution_id or 0, is_election=box.election_id is not None)
+
+
+def load_imported_boxes(session: Session, online_vote_id: int) -> list[OnlineBox]:
+    """Load the ballot boxes, one per poll, of an imported vote file."""
+    return load_records_by(session, OnlineBox.online_vote_id, online_vote_id, OnlineBox.id)
+
+
+def _load_import_summary(session: Session, file: OnlineVote, polls: Sequence[Poll]) -> VoteImportSummary:
+    rounds = {poll.key: poll.round for poll in polls if poll.is_open}
+    boxes = [box for box in load_imported_boxes(session, file.id) if rounds.get(get_box_poll_key(box)) == box.number]
+    waiting = {party_id: by for box in boxes if not box.counts for party_id, _votes, by in box.voters}
+    return copy_fields(VoteImportSummary, file, polls=frozenset(map(get_box_poll_key, boxes)), waiting=waiting)

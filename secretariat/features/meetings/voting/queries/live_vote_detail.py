@@ -1,0 +1,185 @@
+"""Load a vote for the live meeting window: voters, counts, provisional result and blocking problem."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import BallotMark, NamedVote, Resolution
+from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    TOO_MANY_IN_FILE,
+    find_missing_grades,
+    sum_by_college,
+)
+from secretariat.features.meetings.voting.rules.result_snapshots import (
+    GroupTally,
+    VoteDecision,
+    compute_turnout_by_channel,
+)
+
+
+def load_vote_detail(
+    session: Session,
+    meeting: Meeting,
+    resolution: Resolution,
+    *,
+    at: datetime,
+    today: date,
+    casting: BallotChoice | None = None,
+) -> VoteDetail:
+    """Load the voters, counts and provisional result of a resolution at an instant.
+
+    ``casting`` is the chair's choice in a tie, used if the chair has no named vote.
+    """
+    moment = queries.load_attendance_at(session, meeting, resolution.part, at, today, resolution.agenda_item_id)
+    voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    # Advance votes stay sealed until the vote opens (AG-31).
+    is_sealed = resolution.state is ResolutionState.PENDING
+    counted = () if is_sealed else queries.load_counts(session, resolution.id)
+    tally = sum((count.tally for count in counted), VoteTally())
+    marks = queries.load_ballot_marks(session, resolution_id=resolution.id)
+    named = queries.load_named_votes(session, resolution.id)
+    rule = queries.load_rule_at(session, resolution, voters, at)
+    chair_choice = queries.find_chair_choice(session, meeting.id, resolution.id, at) or casting
+    decision: VoteDecision | None = None
+    obstacle: Reason | None = None
+    try:
+        decision = queries.compute_resolution_decision(
+            session, meeting, resolution, rule, counted, voters, chair_choice
+        )
+    except UserError as error:
+        obstacle = (error.message, error.values)
+    voted = sum(mark.votes for mark in marks.values())
+    has_colleges = meeting_queries.load_meeting_statutes(session, meeting).votes_by_college
+    excess = find_excess_votes(voters, counted, has_colleges)
+    in_box = sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS)
+    marked_here = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
+    missing = find_uncounted_votes(voters.votes, tally.total) or find_ballot_box_excess(in_box, marked_here)
+    if obstacle is None:
+        obstacle = excess or find_missing_grades(queries.get_current_stage(resolution), counted) or missing
+        if obstacle is None and decision is not None and decision.awaits_casting:
+            obstacle = build_tie_reason(decision)
+    rules = queries.load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+    colleges: dict[str, int] = {}
+    if has_colleges:
+        names = queries.load_meeting_college_weights(session, meeting)
+        colleges = {college: voters.count_college_votes(college) for college in names}
+    return VoteDetail(
+        resolution=replace(queries.load_resolution_row(session, resolution), rule=rule),
+        at=moment.at,
+        quorum=moment.quorum,
+        ways=compute_turnout_by_channel(voters),
+        votes_present=voters.votes,
+        colleges=colleges,
+        scales=queries.load_counting_rules(session, meeting, rule, voters),
+        voters=build_voter_rows(voters, named, marks, is_sealed=is_sealed),
+        cast=voters.cast,
+        counts=counted,
+        tally=tally,
+        voted_votes=voted,
+        difference=voters.votes - tally.total,
+        decision=decision,
+        casting=chair_choice,
+        obstacle=obstacle,
+        needs_explanation=obstacle is not None and obstacle is missing,
+        secret_if_asked_by=rules.compute_secret_ballot_threshold(len(moment.present)),
+        secret_article=rules.articles.get("secret_if_asked_by", ""),
+    )
+
+
+def build_tie_reason(decision: VoteDecision) -> Reason:
+    """Build the message asking to settle a tie before the result is proclaimed."""
+    if decision.ranking is None:
+        return N_("As many votes for as against: say what the chair votes."), {}
+    return N_("Proposals are equal ({letters}): settle the tie first."), {"letters": ", ".join(decision.ranking.level)}
+
+
+def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_colleges: bool) -> Reason | None:
+    """Return a message if more votes were counted than are present, overall, by channel or by college."""
+    for channel, tally in queries.sum_by_channel(counted).items():
+        if channel in ADVANCE_CHANNELS and tally.total > voters.count_channel_votes(channel):
+            return TOO_MANY_IN_FILE, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
+    total = sum(count.tally.total for count in counted)
+    if total > voters.votes:
+        return _TOO_MANY, {"counted": total, "present": voters.votes}
+    for channel, tally in queries.sum_by_channel(counted).items():
+        if channel is not VoteChannel.ALL and tally.total > voters.count_channel_votes(channel):
+            return _TOO_MANY, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
+    if has_colleges:
+        for college, tally in sum_by_college(counted).items():
+            if tally.total > voters.count_college_votes(college):
+                return _TOO_MANY_IN_COLLEGE, {
+                    "college": college or "—",
+                    "counted": tally.total,
+                    "present": voters.count_college_votes(college),
+                }
+    return None
+
+
+_TOO_MANY = N_("{counted} votes counted for {present} present: count again.")
+_TOO_MANY_IN_COLLEGE = N_("College “{college}”: {counted} votes counted for {present} present: count again.")
+
+
+def find_uncounted_votes(present: int, counted: int) -> Reason | None:
+    """Return a message if fewer votes were counted than are present, else None."""
+    if counted >= present:
+        return None
+    missing = present - counted
+    if missing == 1:
+        return N_("One vote present is not counted: count it, or say why."), {}
+    return N_("{missing} votes present are not counted: count them, or say why."), {"missing": missing}
+
+
+def find_ballot_box_excess(in_box: int, marked: int) -> Reason | None:
+    """Return a message if the ballot box holds more votes than were marked as cast.
+
+    Returns None otherwise, or if no voter was marked.
+    """
+    if not marked or in_box <= marked:
+        return None
+    return (
+        N_("{counted} votes in the box for {marked} on the list of those who voted: count again, or say why."),
+        {"counted": in_box, "marked": marked},
+    )
+
+
+def build_voter_rows(
+    voters: Electorate, named: dict[int, NamedVote], marks: dict[int, BallotMark], *, is_sealed: bool
+) -> tuple[VoterRow, ...]:
+    """Build a row per eligible voter, sorted by name. Choices are hidden if ``is_sealed``."""
+    rows = []
+    for party_id, channel in voters.channels.items():
+        elector = voters.electors[party_id]
+        holder_id = voters.holders.get(party_id)
+        holder = voters.electors.get(holder_id) if holder_id is not None else None
+        vote = named.get(party_id)
+        rows.append(
+            VoterRow(
+                party_id=party_id,
+                number=elector.number,
+                name=elector.name,
+                sort_key=elector.sort_key,
+                representative=elector.representative,
+                college=elector.college,
+                votes=elector.votes,
+                way=channel,
+                holder_id=holder_id,
+                holder=holder.name if holder else "",
+                choice=vote.choice if vote and not is_sealed else None,
+                has_voted=vote is not None or party_id in marks,
+            )
+        )
+    rows.sort(key=lambda row: (row.sort_key, row.number, row.party_id))
+    return tuple(rows)

@@ -1,0 +1,108 @@
+"""Determine the voters of a vote: those attending or voting in advance, minus the recused."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+
+from secretariat.features.association.rules import Statutes
+from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityBaseTotals
+
+ADVANCE_CHANNELS = (VoteChannel.ELECTRONIC, VoteChannel.POSTAL)
+"""The channels for voting without attending the meeting."""
+_CHANNEL_BY_MODE = {ParticipationMode.ROOM: VoteChannel.ROOM, ParticipationMode.REMOTE: VoteChannel.REMOTE}
+
+
+def get_allowed_advance_channels(statutes: Statutes) -> tuple[VoteChannel, ...]:
+    """Return the advance voting channels, online or postal, that the statutes allow (AG-29)."""
+    allowed = (statutes.electronic_vote_allowed, statutes.postal_vote_allowed)
+    return tuple(channel for channel, is_allowed in zip(ADVANCE_CHANNELS, allowed, strict=True) if is_allowed)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Electorate:
+    """Hold the voters of one vote; ``channels`` maps each party id to its only voting channel (AG-31).
+
+    ``holders`` maps proxy givers to their holders. ``roll_votes`` is the total of all entitled voters.
+    """
+
+    electors: Mapping[int, Elector]
+    channels: Mapping[int, VoteChannel]
+    holders: Mapping[int, int]
+    roll_votes: int
+    cast: frozenset[int] = frozenset()
+    """Ids of the parties that already voted, and so remain voters if they leave."""
+
+    @property
+    def votes(self) -> int:
+        """Return the total number of votes that may be cast."""
+        return sum(self.electors[party_id].votes for party_id in self.channels)
+
+    def count_channel_votes(self, channel: VoteChannel) -> int:
+        """Sum the votes held by the voters who take part through this channel."""
+        return sum(
+            self.electors[party_id].votes
+            for party_id, voter_channel in self.channels.items()
+            if voter_channel is channel
+        )
+
+    def count_channel_voters(self, channel: VoteChannel) -> int:
+        return sum(voter_channel is channel for voter_channel in self.channels.values())
+
+    def count_college_votes(self, college: str) -> int:
+        """Sum the votes held by this college's voters who take part, through any channel."""
+        return sum(
+            self.electors[party_id].votes for party_id in self.channels if self.electors[party_id].college == college
+        )
+
+    def get_proxy_givers(self, party_id: int) -> tuple[int, ...]:
+        """Return the ids of the parties that a proxy holder votes for."""
+        return tuple(giver for giver, holder in self.holders.items() if holder == party_id)
+
+    @property
+    def bases(self) -> MajorityBaseTotals:
+        """Return the vote totals of the present, the represented and the roll. Advance voters count as present."""
+        represented = self.count_channel_votes(VoteChannel.PROXY)
+        return MajorityBaseTotals(present=self.votes - represented, represented=represented, roll=self.roll_votes)
+
+
+def build_electorate(
+    moment: PresenceSnapshot,
+    recused: Collection[int] = (),
+    cast: Mapping[int, VoteChannel] | None = None,
+    advance_prevails: bool = True,
+) -> Electorate:
+    """Determine the voters of a vote from the attendance at one moment.
+
+    Parties in ``cast`` already voted and remain voters if they leave. Recused parties count in no base, and the proxies
+    they hold or gave are not cast (CA-8). An advance vote excludes other channels and cancels the voter's proxy, unless
+    ``advance_prevails`` is false.
+    """
+    voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in moment.electors}
+    if not advance_prevails:
+        # A holder who voted in advance also cast the proxies.
+        waiting = {giver for giver, holder in moment.represented.items() if voted.get(holder) not in ADVANCE_CHANNELS}
+        voted = {
+            party_id: channel
+            for party_id, channel in voted.items()
+            if channel not in ADVANCE_CHANNELS or party_id not in waiting
+        }
+    voted_directly = {party_id for party_id, channel in voted.items() if channel is not VoteChannel.PROXY}
+    channels: dict[int, VoteChannel] = {party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in moment.present.items()}
+    holders = {
+        giver: holder
+        for giver, holder in moment.represented.items()
+        if giver not in voted_directly and giver not in recused and holder not in recused
+    }
+    channels.update(dict.fromkeys(holders, VoteChannel.PROXY))
+    channels.update(voted)
+    channels = {party_id: channel for party_id, channel in channels.items() if party_id not in recused}
+    return Electorate(
+        electors=moment.electors,
+        channels=channels,
+        holders=holders,
+        cast=frozenset(voted),
+        roll_votes=sum(elector.votes for party_id, elector in moment.electors.items() if party_id not in recused),
+    )

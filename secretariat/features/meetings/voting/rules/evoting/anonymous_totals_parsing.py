@@ -1,0 +1,165 @@
+"""Parse and check anonymous vote totals, read from a result file or entered by the user."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.election_winners import RoundCount, check_round_count
+from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import PollTitleResolver
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    BALLOT_COUNT_KEY,
+    BLANK,
+    NULL,
+    Poll,
+    VoteImportContext,
+)
+from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import (
+    VoteAnswerParser,
+    build_topic_title,
+    normalize_phrase,
+    parse_vote_choice,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_types import VoteFile, VoteFileQuestion
+
+_TOPIC_HEADERS = split_header_words("résolution, question, motion, scrutin, sujet, titre")
+_ANSWER_HEADERS = split_header_words("réponse, answer, choix, candidat, option")
+_TOTAL_HEADERS = split_header_words("total, voix, votes, suffrages, count")
+
+
+class AnswerTotal(NamedTuple):
+    """Hold the votes for one answer to a question. ``shown`` labels an answer known only by position."""
+
+    topic: str
+    answer: str
+    votes: int
+    shown: str = ""
+
+
+def parse_table_totals(file: VoteFile) -> list[AnswerTotal] | None:
+    """Parse a table of vote totals with one line per question or answer; None for a table of voters."""
+    headers = [normalize_phrase(header) for header in file.headers]
+    topic = next((index for word in _TOPIC_HEADERS for index, header in enumerate(headers) if header == word), None)
+    if topic is None or not file.rows:
+        return None
+    numbers = [index for index in range(len(headers)) if all(_is_count(row.cells[index] or "0") for row in file.rows)]
+    choices = [index for index in numbers if parse_vote_choice(file.headers[index])]
+    lines = ((build_topic_title(file.headers[topic], row.cells[topic]), row.cells) for row in file.rows)
+    if len(choices) > 1 and len({row.cells[topic] for row in file.rows}) == len(file.rows):
+        return [
+            AnswerTotal(title, file.headers[index], int(cells[index] or 0))
+            for title, cells in lines
+            for index in choices
+        ]
+    answer = next((index for index, header in enumerate(headers) if header in _ANSWER_HEADERS), None)
+    total = next((index for index in numbers if headers[index] in _TOTAL_HEADERS), None)
+    if answer is None or total is None or len(headers) > 3:
+        return None
+    return [AnswerTotal(title, cells[answer], int(cells[total] or 0)) for title, cells in lines]
+
+
+def _is_count(cell: str) -> bool:
+    return cell.isdecimal() and len(cell) < 8
+
+
+def parse_result_totals(
+    results: Sequence[Sequence[Any]], questions: Sequence[VoteFileQuestion]
+) -> list[AnswerTotal] | None:
+    """Parse the totals of a Belenios or Helios result; None if they do not match the questions."""
+    if questions and len(questions) != len(results):
+        return None
+    totals: list[AnswerTotal] = []
+    for number, result in enumerate(results, start=1):
+        question = questions[number - 1] if questions else None
+        topic = question.text if question else _("Question {number}", number=number)
+        if result and isinstance(result[0], list):
+            totals += _count_graded_ballots(topic, result, question)
+        elif question is None:
+            for index, votes in enumerate(result, start=1):
+                shown = _("{question}, answer {rank} ({votes})", question=topic, rank=index, votes=votes)
+                totals.append(AnswerTotal(topic, str(index), votes, shown))
+        elif result:
+            answers = ["blank"] * question.has_blank + list(question.answers)
+            if len(answers) != len(result):
+                return None
+            totals += [AnswerTotal(topic, answer, votes) for answer, votes in zip(answers, result, strict=True)]
+    return totals
+
+
+def _count_graded_ballots(
+    topic: str, ballots: Sequence[Sequence[int]], question: VoteFileQuestion | None
+) -> Iterator[AnswerTotal]:
+    """Count graded ballots as Belenios does: all zeros is blank, a missing or unknown grade is null."""
+    names = question.answers if question else [chr(ord("A") + index) for index in range(len(ballots[0]))]
+    grades = question.grades if question else ()
+    counts: Counter[tuple[str, str]] = Counter()
+    for ballot in ballots:
+        if len(ballot) == len(names) and all(0 < grade <= (len(grades) or grade) for grade in ballot):
+            for name, grade in zip(names, ballot, strict=True):
+                counts[f"{topic} [{name}]", grades[grade - 1] if grades else str(grade)] += 1
+        else:
+            counts[topic, "null" if any(ballot) else "blank"] += 1
+    return (AnswerTotal(*key, votes) for key, votes in sorted(counts.items()))
+
+
+def map_totals_to_polls(
+    totals: Sequence[AnswerTotal], context: VoteImportContext, parser: VoteAnswerParser, topics: PollTitleResolver
+) -> dict[str, Counter[str]]:
+    """Group the recognised totals by poll key and answer key, skipping the others."""
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    for total in totals:
+        key, _colon, subject = (topics.resolve_title(total.topic) or "").partition(":")
+        if not key:
+            continue
+        poll = context.polls_by_key[key]
+        ticks = (
+            parser.parse_cell(poll, subject, total.answer, label=total.shown) if total.votes and poll.is_open else ()
+        )
+        # Having no opinion on one candidate does not make the ballot blank.
+        counts[key].update(dict.fromkeys(set(ticks or ()) - ({BLANK} if subject else set()), total.votes))
+    return dict(counts)
+
+
+def build_round_count(counts: Mapping[str, int]) -> RoundCount:
+    """Convert keyed counts to a ``RoundCount``: « 12 » holds candidate 12's votes, « -12 » the no votes."""
+    return RoundCount(
+        ballot_count=counts.get(BALLOT_COUNT_KEY, 0),
+        blank_count=counts.get(BLANK, 0),
+        null_count=counts.get(NULL, 0),
+        votes={int(key): votes for key, votes in counts.items() if key.isdecimal()},
+        against={int(key[1:]): votes for key, votes in counts.items() if key.startswith("-")},
+    )
+
+
+def compute_remaining_votes(poll: Poll, counts: Mapping[str, int], key: str, votes: int) -> int:
+    """Compute the count of answer ``key`` if it receives all ``votes`` not given to other answers."""
+    subject = next((option for option in poll.subjects if key in poll.get_grades(option)), None)
+    if subject is None and poll.stage is not None:
+        return max(0, votes - VoteTally.from_json({**counts, key: 0}).total)
+    rivals = {*(poll.count_labels if subject is None else poll.get_grades(subject)), *poll.neutral_choices} - {key}
+    return max(0, votes - sum(counts.get(rival, 0) for rival in rivals))
+
+
+def find_totals_mismatch(
+    poll: Poll, counts: Mapping[str, int], votes: int, *, is_at_most: bool = False
+) -> Reason | None:
+    """Return a message if a poll's totals do not fit the voters' ``votes``, else None."""
+    if poll.seats is not None:
+        try:
+            check_round_count(build_round_count({**counts, BALLOT_COUNT_KEY: votes}), poll.seats.kind, poll.seats.seats)
+        except UserError as error:
+            return error.message, error.values
+        return None
+    assert poll.stage is not None
+    tally = VoteTally.from_json(counts)
+    if tally.total > votes or (tally.total < votes and not is_at_most):
+        return N_("The totals make {total} votes and the voters have {votes}."), {"total": tally.total, "votes": votes}
+    return find_missing_grades(poll.stage, (GroupTally(tally=tally),))

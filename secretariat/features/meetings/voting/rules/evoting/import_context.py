@@ -1,0 +1,237 @@
+"""Hold the polls, voters and earlier imports that a meeting's vote files are matched with."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from functools import cached_property
+
+from secretariat.core.i18n import N_, _
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import Elector, PresenceSnapshot
+from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting.rules.election_winners import Contender, find_list_heads
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VotingMethod
+from secretariat.features.meetings.voting.rules.evoting.voter_matching import VoterLookup
+from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+
+CHOICES_BY_COUNT_KEY = {f"{choice.value}_count": choice for choice in BallotChoice}
+"""The choices, keyed by the name of their count in a tally."""
+FOR, AGAINST, ABSTENTION, BLANK, NULL = CHOICES_BY_COUNT_KEY
+BALLOT_COUNT_KEY = "ballot_count"
+VOTE_OVER_REASON = N_("this vote is over")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ElectionRoundSetup:
+    """Hold the rules and contenders of an election round; ``organisations`` is by contender id."""
+
+    kind: ElectionKind
+    seats: int
+    rounds: int
+    is_first_absolute: bool
+    tie_break: TieBreak
+    contenders: tuple[Contender, ...]
+    organisations: Mapping[int, str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Poll:
+    """Describe one round of a resolution (with ``stage`` and ``scales``) or an election (with ``seats``).
+
+    ``number`` is the resolution's number. ``blocked_reason`` is set if it accepts no votes. ``is_running`` means that
+    voting is in progress at the meeting. ``cast`` maps earlier voters to their channel, ``counted`` holds a
+    resolution's existing counts, and ``carried`` the proxy givers whose votes were imported with their holder's.
+    """
+
+    id: int
+    title: str
+    number: int | None = None
+    round: int = 1
+    stage: VoteStage | None = None
+    scales: CountingRules | None = None
+    seats: ElectionRoundSetup | None = None
+    is_secret: bool = False
+    blocked_reason: str = ""
+    is_running: bool = False
+    is_online_only: bool = False
+    recused: frozenset[int] = frozenset()
+    cast: Mapping[int, VoteChannel] = field(default_factory=dict)
+    carried: frozenset[int] = frozenset()
+    counted: tuple[GroupTally, ...] = ()
+
+    @cached_property
+    def key(self) -> str:
+        return build_poll_key(self.id, is_election=self.seats is not None)
+
+    @property
+    def is_open(self) -> bool:
+        return not self.blocked_reason
+
+    @property
+    def name(self) -> str:
+        """Return the poll's short name: « Résolution 2 », or an election's title."""
+        return self.title if self.number is None else _("Resolution {number}", number=self.number)
+
+    @property
+    def full_name(self) -> str:
+        """Return the poll's name with its title, e.g. « Résolution 2 : Rapport moral »."""
+        return self.title if self.number is None else _("{name}: {title}", name=self.name, title=self.title)
+
+    @property
+    def is_for_or_against(self) -> bool:
+        return self.stage is not None and self.stage.voting_method is VotingMethod.FOR_AGAINST
+
+    @property
+    def is_majority_judgment(self) -> bool:
+        return self.stage is not None and self.stage.voting_method is VotingMethod.MENTIONS
+
+    @property
+    def is_by_approval(self) -> bool:
+        return self.seats is not None and self.seats.kind is ElectionKind.APPROVAL
+
+    @property
+    def colleges(self) -> tuple[str, ...]:
+        """Return the colleges by which votes are counted, or one empty name if there are none."""
+        return ("",) if self.scales is None or self.scales.weights is None else tuple(self.scales.weights)
+
+    @cached_property
+    def subjects(self) -> dict[str, str]:
+        """Return the labels of the poll's options by key: for and against, proposal letters or candidate ids."""
+        if self.seats is not None:
+            if self.seats.kind is ElectionKind.LIST:
+                return {str(head.id): head.list_name for head in find_list_heads(self.seats.contenders)}
+            return {str(contender.id): contender.name for contender in self.seats.contenders}
+        if self.is_for_or_against or self.stage is None:
+            return {key: _(CHOICES_BY_COUNT_KEY[key].label) for key in (FOR, AGAINST)}
+        return {letter: self.stage.question.get_proposal_text(letter) for letter in self.stage.letters}
+
+    @cached_property
+    def neutral_choices(self) -> dict[str, str]:
+        """Return the labels of blank, null and, for a resolution, abstention, by count key."""
+        keys = (BLANK, NULL) if self.seats is not None else (ABSTENTION, BLANK, NULL)
+        return {key: _(CHOICES_BY_COUNT_KEY[key].label) for key in keys}
+
+    def get_grades(self, subject: str) -> dict[str, str]:
+        """Return the labels of the grades that a candidate or proposal can receive, by count key.
+
+        Empty unless the poll uses approval or majority judgment.
+        """
+        if self.is_by_approval:
+            return {subject: _("Yes"), f"-{subject}": _("No")}
+        mentions = self.stage.question.mentions if self.stage is not None and self.is_majority_judgment else ()
+        return {build_grade_key(subject, rank): label for rank, label in enumerate(mentions)}
+
+    @cached_property
+    def count_labels(self) -> dict[str, str]:
+        """Return the label of every answer counted in the poll, by count key."""
+        labels: dict[str, str] = {}
+        for subject, name in self.subjects.items():
+            short = subject if self.stage is not None and not self.is_for_or_against else name
+            labels |= {key: f"{short} · {label}" for key, label in self.get_grades(subject).items()} or {subject: short}
+        return labels | self.neutral_choices
+
+
+def build_poll_key(id_: int, *, is_election: bool) -> str:
+    """Build a poll's key from its id: « r12 » for a resolution, « e3 » for an election."""
+    return f"{'e' if is_election else 'r'}{id_}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteImportSummary:
+    """Summarise an imported vote file with the keys of its open ``polls``.
+
+    ``waiting`` maps the voters whose totals are still missing to the party that cast their votes.
+    """
+
+    id: int
+    taken_at: datetime
+    counted_as: VoteChannel
+    file_name: str
+    first_at: datetime | None
+    last_at: datetime | None
+    voter_count: int
+    votes: int
+    aside_count: int
+    polls: frozenset[str]
+    waiting: Mapping[int, int]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoterContact:
+    """Hold a voter's contact person and the ``token`` that gives access to the online vote."""
+
+    first_name: str = ""
+    last_name: str = ""
+    email: str = ""
+    token: str = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoteImportContext:
+    """Hold all the data needed to interpret a meeting's vote files.
+
+    ``contacts`` is by party id. ``remembered`` holds the user's earlier mappings by file layout. ``elsewhere`` maps the
+    digests of files imported for other meetings to those meetings' titles. ``is_past`` is true after the meeting's
+    date.
+    """
+
+    live_meeting: LiveMeetingDetail
+    polls: tuple[Poll, ...]
+    people: VoterLookup
+    contacts: Mapping[int, VoterContact]
+    imports: tuple[VoteImportSummary, ...] = ()
+    remembered: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    elsewhere: Mapping[str, str] = field(default_factory=dict)
+    is_past: bool = False
+
+    @cached_property
+    def electors(self) -> dict[int, Elector]:
+        """Return everyone on the roll by party id, including members without a vote."""
+        return {elector.party_id: elector for elector in self.live_meeting.electors}
+
+    @cached_property
+    def moment(self) -> PresenceSnapshot:
+        return self.live_meeting.snapshot()
+
+    @cached_property
+    def holders(self) -> dict[int, int]:
+        """Map each voter who gave a valid proxy to its holder."""
+        valid = (proxy for proxy in self.moment.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES)
+        return {
+            proxy.giver_id: proxy.holder_id
+            for proxy in valid
+            if proxy.holder_id is not None and proxy.giver_id in self.moment.electors
+        }
+
+    @cached_property
+    def polls_by_key(self) -> dict[str, Poll]:
+        return {poll.key: poll for poll in self.polls}
+
+    @property
+    def open_polls(self) -> tuple[Poll, ...]:
+        return tuple(poll for poll in self.polls if poll.is_open)
+
+    @property
+    def has_secret_vote(self) -> bool:
+        """Return whether any poll is secret, or will be once created from its agenda item."""
+        elections_are_secret = self.live_meeting.statutes.elections_are_secret
+        return any(poll.is_secret for poll in self.polls) or any(
+            item.ballot is Ballot.SECRET or (elections_are_secret and item.subject is AgendaSubject.ELECTION)
+            for item in self.live_meeting.meeting.agenda
+        )
+
+    @property
+    def is_in_session(self) -> bool:
+        return self.live_meeting.opened_at is not None and self.live_meeting.closed_at is None
+
+    @property
+    def is_meeting_closed(self) -> bool:
+        """Return whether the meeting is closed, in which case imported votes are decided at once."""
+        return self.live_meeting.meeting.state is MeetingState.CLOSED

@@ -1,0 +1,527 @@
+"""Analyse a meeting's e-voting files to preview the import and find any problem that blocks it."""
+
+from __future__ import annotations
+
+import enum
+import hashlib
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, time
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_long_date
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import (
+    AnswerTotal,
+    find_totals_mismatch,
+    map_totals_to_polls,
+    parse_result_totals,
+    parse_table_totals,
+)
+from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+    UNRESOLVED_BALLOT_STATUSES,
+    BallotLine,
+    BallotStatus,
+    PollTitleResolver,
+    assign_line_statuses,
+    group_givers_by_holder,
+    parse_ballot_lines,
+)
+from secretariat.features.meetings.voting.rules.evoting.ballot_tallies_per_poll import (
+    BallotBox,
+    add_voter_to_box,
+    build_ballot_box,
+)
+from secretariat.features.meetings.voting.rules.evoting.column_detection import (
+    IDENTITY_ROLES,
+    VoteColumnMapping,
+    VoteColumnRole,
+    detect_vote_columns,
+)
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    AGAINST,
+    BALLOT_COUNT_KEY,
+    FOR,
+    Poll,
+    VoteImportContext,
+    VoteImportSummary,
+)
+from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
+from secretariat.formats.table_reader import compute_header_signature
+from secretariat.formats.table_types import VoteFile
+
+_MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting
+CHANNEL_NOT_ALLOWED_MESSAGES = {
+    VoteChannel.ELECTRONIC: N_("The statutes do not provide for electronic voting: such votes cannot be taken."),
+    VoteChannel.POSTAL: N_("The statutes do not provide for voting by post: such votes cannot be taken."),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteImportOptions:
+    """Hold the user's choices for an import of vote files.
+
+    ``meanings`` answers each prompt by key; with ``forgets``, remembered mappings are ignored. ``people`` assigns a
+    party id or ``SET_ASIDE`` to a line. ``totals`` are entered by poll, college and answer key. ``in_hand`` is the
+    current poll's key. ``replaces`` discards earlier imports for the same channel and polls. ``is_confirmed`` accepts a
+    file that seems to belong to another meeting.
+    """
+
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    people: Mapping[int, int] = field(default_factory=dict)
+    totals: Mapping[str, Mapping[str, Mapping[str, int]]] = field(default_factory=dict)
+    counted_as: VoteChannel = VoteChannel.ELECTRONIC
+    in_hand: str = ""
+    replaces: bool = False
+    forgets: bool = False
+    is_confirmed: bool = False
+
+    def __post_init__(self) -> None:
+        if self.counted_as not in ADVANCE_CHANNELS:
+            raise ValueError("only votes cast in advance come from a file")
+
+
+class VoteImportBlocker(enum.Enum):
+    """Classify the problems that block an import by where the user fixes them."""
+
+    STATUTES = enum.auto()
+    FILE = enum.auto()
+    COLUMNS = enum.auto()
+    ASKS = enum.auto()
+    ELSEWHERE = enum.auto()
+    ROUND = enum.auto()
+    ROOM = enum.auto()
+    ROLL = enum.auto()
+    LINES = enum.auto()
+    TOTALS = enum.auto()
+
+
+@dataclass(slots=True, kw_only=True)
+class VoteImportPreview:
+    """Hold the analysis of vote files: ``table`` is the file of voters, ``result`` the file of totals.
+
+    ``boxes`` covers the open polls concerned and ``barred`` the others. Unresolved lines could change the
+    ``uncertain_polls``. ``overridden_proxy_givers`` voted themselves despite giving a proxy. ``earlier`` lists previous
+    imports for the same polls, ``translated`` the values resolved by the user's mapping. ``obstacle`` is the message of
+    the ``blocker``.
+    """
+
+    table: VoteFile | None = None
+    result: VoteFile | None = None
+    layout: str = ""
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    columns: VoteColumnMapping = field(default_factory=lambda: VoteColumnMapping(meanings=()))
+    lines: Sequence[BallotLine] = ()
+    prompts: Sequence[MappingPrompt] = ()
+    translated: Mapping[str, str] = field(default_factory=dict)
+    boxes: Sequence[BallotBox] = ()
+    barred: Sequence[Poll] = ()
+    uncertain_polls: Sequence[Poll] = ()
+    overridden_proxy_givers: Sequence[int] = ()
+    earlier: Sequence[VoteImportSummary] = ()
+    replaces: bool = False
+    voter_count: int = 0
+    votes: int = 0
+    quorum: QuorumCount | None = None
+    blocker: VoteImportBlocker | None = None
+    obstacle: Reason | None = None
+
+    @property
+    def needs_totals(self) -> bool:
+        """Return whether totals are needed because the file holds no individual choices."""
+        return not self.columns.has_choices and not self.columns.prompts
+
+    @property
+    def unresolved_lines(self) -> list[BallotLine]:
+        return [line for line in self.lines if line.status in UNRESOLVED_BALLOT_STATUSES]
+
+    @property
+    def boxes_to_record(self) -> list[BallotBox]:
+        """Return the ballot boxes that have counts or, if none has, those that have voters."""
+        return [box for box in self.boxes if box.total_counts] or [box for box in self.boxes if box.voters]
+
+    @property
+    def replacing_boxes(self) -> list[BallotBox]:
+        """Return the ballot boxes that replace an earlier import for their poll.
+
+        Totals imported after their voter list replace that list in every poll.
+        """
+        boxes = self.boxes if self.replaces else ()
+        return [box for box in boxes if box in self.boxes_to_record or (self.table is None and not box.poll.counted)]
+
+    @property
+    def aside_count(self) -> int:
+        """Return the number of responses that are not counted."""
+        return sum(line.status not in (BallotStatus.COUNTED, BallotStatus.ABSENT) for line in self.lines)
+
+    @property
+    def time_range(self) -> tuple[datetime | None, datetime | None]:
+        """Return the times of the first and last response, or (None, None)."""
+        timestamps = [line.at for line in self.lines if line.at and line.status is not BallotStatus.ABSENT]
+        return min(timestamps, default=None), max(timestamps, default=None)
+
+    def build_summary(self, counted_as: VoteChannel, now: datetime) -> VoteImportSummary:
+        """Summarise the import. Totals that follow a voter list reuse its times and uncounted responses."""
+        first_at, last_at = self.time_range
+        before = self.earlier[-1] if self.table is None and self.voter_count else None
+        return VoteImportSummary(
+            id=0,
+            taken_at=now,
+            counted_as=counted_as,
+            file_name="",
+            voter_count=self.voter_count,
+            votes=self.votes,
+            first_at=before.first_at if before else first_at,
+            last_at=before.last_at if before else last_at,
+            aside_count=before.aside_count if before else self.aside_count,
+            polls=frozenset(),
+            waiting={},
+        )
+
+    def block_import(self, blocker: VoteImportBlocker, message: str, **values: object) -> None:
+        """Record a problem that blocks the import, unless one is already recorded."""
+        if self.blocker is None:
+            self.blocker, self.obstacle = blocker, (message, values)
+
+
+def classify_vote_file(file: VoteFile) -> str:
+    """Classify a vote file as ``people``, ``totals`` or ``questions``; an import uses one of each."""
+    return "questions" if file.questions else "totals" if file.results or parse_table_totals(file) else "people"
+
+
+def preview_vote_import(
+    context: VoteImportContext, files: Sequence[VoteFile], answers: VoteImportOptions
+) -> VoteImportPreview:
+    """Analyse e-voting files and return the votes to record and any blocking problem, without saving.
+
+    Of two files of the same kind, the last is used.
+    """
+    files_by_kind = {classify_vote_file(file): file for file in files}
+    preview = VoteImportPreview(
+        table=files_by_kind.get("people"), result=files_by_kind.get("totals"), replaces=answers.replaces
+    )
+    first = preview.table or preview.result
+    preview.layout = compute_header_signature(first.headers) if first is not None and any(first.headers) else ""
+    # Mappings made for a result without question names do not apply to the next one.
+    is_unnamed = preview.result is not None and bool(preview.result.results) and "questions" not in files_by_kind
+    remembered = {} if answers.forgets else context.remembered.get(preview.layout, {})
+    remembered = {
+        key: meaning for key, meaning in remembered.items() if not (is_unnamed and is_result_mapping_key(key))
+    }
+    preview.meanings = {**remembered, **answers.meanings}
+    parser, topics = VoteAnswerParser(preview.meanings), PollTitleResolver(context, preview.meanings)
+    if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
+        preview.block_import(VoteImportBlocker.STATUTES, CHANNEL_NOT_ALLOWED_MESSAGES[answers.counted_as])
+    if not context.open_polls:
+        preview.block_import(VoteImportBlocker.FILE, N_("No vote of this meeting waits for votes."))
+    if first is None:
+        preview.block_import(
+            VoteImportBlocker.FILE, N_("This file tells the questions only: drop the file of the result too.")
+        )
+    if preview.table is not None:
+        preview.columns = detect_vote_columns(preview.table, context, preview.meanings, answers.in_hand)
+        preview.lines = parse_ballot_lines(preview.table, preview.columns, context, answers.people, parser, topics)
+        if not preview.columns.get_indexes(*IDENTITY_ROLES):
+            preview.block_import(
+                VoteImportBlocker.COLUMNS, N_("No column tells who votes. Choose it above the columns.")
+            )
+    totals = _read_totals(preview, files_by_kind.get("questions"))
+    if not answers.forgets and all(total.shown for total in totals):
+        topics.assume_poll_order(list(dict.fromkeys(total.topic for total in totals)))
+    file_counts = map_totals_to_polls(totals, context, parser, topics)
+    preview.prompts = (
+        *preview.columns.prompts,
+        *topics.prompts.values(),
+        *sorted(parser.prompts.values(), key=lambda ask: ask.key),
+    )
+    preview.translated = topics.used | parser.used
+    if preview.prompts:
+        preview.block_import(VoteImportBlocker.ASKS, N_("Say what “{text}” means."), text=preview.prompts[0].text)
+    _fill_boxes(preview, context, answers, file_counts)
+    _count_voters(preview, context)
+    _check_plausibility(preview, context, answers)
+    _check_unresolved_lines(preview, context)
+    if preview.needs_totals:
+        _check_totals(preview, context)
+    if not preview.boxes_to_record:
+        preview.block_import(VoteImportBlocker.FILE, N_("No line of this file is counted."))
+    if context.is_meeting_closed and preview.blocker is None:
+        _add_tie_prompts(preview, context)
+    return preview
+
+
+def may_store_original_file(preview: VoteImportPreview, context: VoteImportContext) -> bool:
+    """Return whether the vote file can be stored as is: no cell may reveal a secret choice (AG-31)."""
+    if preview.table is None or not context.has_secret_vote:
+        return True
+    return preview.needs_totals and all(preview.columns.meanings)
+
+
+def is_result_mapping_key(key: str) -> bool:
+    """Return whether a mapping key concerns questions and answers rather than the voter list."""
+    return key.startswith(("topic|", "word|")) and not key.startswith("word|tick|")
+
+
+def build_tie_key(poll: Poll | None) -> str:
+    """Build the key that stores the user's tie-break for a poll; for None, the prefix of all such keys."""
+    return f"tie|{poll.key if poll else ''}"
+
+
+def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> None:
+    """Ask how to break each tie, since a closed meeting offers no other way to do so."""
+    for box in preview.boxes_to_record:
+        outcome, poll = box.compute_outcome(), box.poll
+        if isinstance(outcome, RoundOutcome):
+            options = {"lot": _("Draw lots")} if outcome.tie else {}
+        elif outcome is None or not outcome.awaits_casting:
+            continue
+        elif outcome.ranking is not None:
+            options = {letter: f"{letter}. {poll.subjects[letter]}" for letter in outcome.ranking.level}
+        else:
+            chair_id = context.live_meeting.chair_id
+            is_chair_choice_unknown = chair_id in box.voters and chair_id not in box.choices
+            options = {key: _("The chair votes: {choice}", choice=poll.count_labels[key]) for key in (FOR, AGAINST)}
+            options = options if is_chair_choice_unknown else {}
+        if options and preview.meanings.get(build_tie_key(poll)) not in options:
+            text = _("Tie in “{name}”", name=poll.name)
+            preview.prompts = (
+                *preview.prompts,
+                MappingPrompt(key=build_tie_key(poll), text=text, options=tuple(options.items())),
+            )
+            preview.block_import(VoteImportBlocker.ASKS, N_("Say how the tie in “{name}” is broken."), name=poll.name)
+
+
+def _read_totals(preview: VoteImportPreview, questions_file: VoteFile | None) -> list[AnswerTotal]:
+    if preview.result is None or not preview.needs_totals:
+        return []
+    totals = parse_table_totals(preview.result) or parse_result_totals(
+        preview.result.results, questions_file.questions if questions_file else ()
+    )
+    if totals is None:
+        preview.block_import(
+            VoteImportBlocker.FILE, N_("The result does not answer these questions: the two files are of two votes.")
+        )
+    return totals or []
+
+
+def _fill_boxes(
+    preview: VoteImportPreview,
+    context: VoteImportContext,
+    answers: VoteImportOptions,
+    file_counts: Mapping[str, Counter[str]],
+) -> None:
+    polls = _select_polls(preview, context, file_counts)
+    preview.earlier = _find_earlier_imports(
+        context, answers.counted_as, set(file_counts) or {poll.key for poll in polls}
+    )
+    listed_voters = {party_id: cast_by for earlier in preview.earlier for party_id, cast_by in earlier.waiting.items()}
+    preview.replaces = answers.replaces or (preview.table is None and bool(listed_voters))
+    replaced = answers.counted_as if preview.replaces else None
+    voted = {
+        poll.key: {party_id for party_id, channel in poll.cast.items() if channel is not replaced} for poll in polls
+    }
+    assign_line_statuses(preview.lines, context, voted, (line for line, party_id in answers.people.items() if party_id))
+    boxes = [
+        build_ballot_box(poll, preview.lines, context, voted[poll.key], has_choices=not preview.needs_totals)
+        for poll in polls
+    ]
+    for box in boxes:
+        if preview.table is None:  # totals without a list belong to the voters of an earlier import
+            for party_id in listed_voters.keys() & box.poll.cast.keys():
+                add_voter_to_box(box, party_id, listed_voters[party_id], context)
+        if preview.needs_totals:
+            _apply_totals(box, answers, file_counts)
+        is_room_count = preview.table is None and not box.voters
+        _keep_earlier_counts(box, replaced, is_room_count=is_room_count)
+        box.is_final = _is_count_final(box, context, voted[box.poll.key], is_room_count=is_room_count)
+    preview.boxes = boxes
+
+
+def _select_polls(
+    reading: VoteImportPreview, context: VoteImportContext, file_totals: Mapping[str, Counter[str]]
+) -> list[Poll]:
+    """Return the open polls that the files may fill, and note on ``reading`` those that they name but are not open."""
+    ballot_keys = {key for line in reading.lines for key in line.ballots}
+    reading.barred = [poll for poll in context.polls if not poll.is_open and poll.key in {*ballot_keys, *file_totals}]
+    return [poll for poll in context.open_polls if reading.needs_totals or poll.key in ballot_keys]
+
+
+def _find_earlier_imports(
+    context: VoteImportContext, counted_as: VoteChannel, poll_keys: set[str]
+) -> list[VoteImportSummary]:
+    """Return the earlier imports, by the same way of voting, into any of these polls."""
+    return [earlier for earlier in context.imports if earlier.counted_as is counted_as and earlier.polls & poll_keys]
+
+
+def _apply_totals(box: BallotBox, answers: VoteImportOptions, file_totals: Mapping[str, Counter[str]]) -> None:
+    """Set the counts of a box to the totals that the user typed or, in a poll without colleges, to the file's."""
+    poll = box.poll
+    default_totals = {"": file_totals[poll.key]} if poll.key in file_totals and poll.colleges == ("",) else {}
+    for college, counts in answers.totals.get(poll.key, default_totals).items():
+        positive_counts = +Counter({key: votes for key, votes in counts.items() if key in poll.count_labels})
+        if positive_counts:
+            box.counts[college] = positive_counts + Counter(
+                {BALLOT_COUNT_KEY: box.votes[college]} if poll.seats else {}
+            )
+
+
+def _keep_earlier_counts(box: BallotBox, replaced: VoteChannel | None, *, is_room_count: bool) -> None:
+    """Copy into a box the recorded counts that stay; a count of the room keeps only the votes cast in advance."""
+    kept = ADVANCE_CHANNELS if is_room_count else set(VoteChannel)
+    box.before = tuple(
+        count for count in box.poll.counted if count.counted_as in kept and count.counted_as is not replaced
+    )
+
+
+def _is_count_final(
+    box: BallotBox, context: VoteImportContext, earlier_voters: set[int], *, is_room_count: bool
+) -> bool:
+    """Return whether the import completes a poll; it never completes an election that has earlier voters."""
+    poll = box.poll
+    remaining_voters = context.moment.voters() - box.voters.keys() - earlier_voters - poll.recused
+    is_over = poll.is_online_only or context.is_meeting_closed or (context.is_past and not context.is_in_session)
+    is_complete = is_over or (context.is_in_session and (is_room_count or not remaining_voters))
+    return is_complete and not (poll.seats is not None and earlier_voters)
+
+
+def _count_voters(preview: VoteImportPreview, context: VoteImportContext) -> None:
+    cast = {party_id: by for box in preview.boxes_to_record for party_id, by in box.voters.items()}
+    preview.voter_count = len(set(cast.values()))
+    preview.votes = sum(context.electors[party_id].votes for party_id in cast)
+    preview.overridden_proxy_givers = sorted(
+        party_id for party_id, by in cast.items() if party_id == by and party_id in context.holders
+    )
+    live_meeting = context.live_meeting
+    counts_carried = live_meeting.statutes.quorum_counts_represented
+    more = {party_id for party_id, by in cast.items() if party_id == by or counts_carried}
+    before = live_meeting.advance
+    if preview.replaces:
+        before = (
+            frozenset(
+                party_id for poll in context.polls if poll not in _get_recorded_polls(preview) for party_id in poll.cast
+            )
+            & before
+        )
+    preview.quorum = replace(live_meeting, advance=before | more).snapshot().quorum
+
+
+def _get_recorded_polls(preview: VoteImportPreview) -> list[Poll]:
+    return [box.poll for box in preview.boxes_to_record]
+
+
+def _check_plausibility(preview: VoteImportPreview, context: VoteImportContext, answers: VoteImportOptions) -> None:
+    """Require confirmation for a file that may belong to another meeting, round or group of voters."""
+    if answers.is_confirmed:
+        return
+    for file in filter(None, (preview.table, preview.result)):
+        if title := context.elsewhere.get(hashlib.sha256(file.content).hexdigest()):
+            preview.block_import(
+                VoteImportBlocker.ELSEWHERE, N_("This file was taken for “{title}” already."), title=title
+            )
+    last = preview.time_range[1]
+    if last is not None and abs((last.date() - context.live_meeting.meeting.held_on).days) > _MAX_DAYS_FROM_MEETING:
+        message = N_("The last of these votes is of {date}, far from the day of this meeting.")
+        preview.block_import(VoteImportBlocker.ELSEWHERE, message, date=format_long_date(last.date()))
+    if _may_be_roll(preview, context):
+        preview.block_import(
+            VoteImportBlocker.ROLL, N_("Nothing in it says that they voted. They would be counted as having voted.")
+        )
+    for box in preview.boxes_to_record:
+        poll = box.poll
+        is_room_count = preview.table is None and not box.voters and context.is_in_session and poll.seats is None
+        if (
+            is_room_count
+            and not preview.replaces
+            and any(channel in ADVANCE_CHANNELS for channel in poll.cast.values())
+        ):
+            message = N_(
+                "“{name}” holds votes cast in advance already: these totals would be added as those of the room."
+            )
+            preview.block_import(VoteImportBlocker.ROOM, message, name=poll.name)
+        if poll.round > 1:
+            message = N_("These votes would be counted in round {number} of “{name}”.")
+            preview.block_import(VoteImportBlocker.ROUND, message, number=poll.round, name=poll.name)
+
+
+def _may_be_roll(preview: VoteImportPreview, context: VoteImportContext) -> bool:
+    """Return whether a file lists most electors with no choice, tick, time or total showing that they voted."""
+    has_hours = any(line.at and line.at.time() != time.min for line in preview.lines)
+    has_totals = preview.result is not None or any(box.total_counts for box in preview.boxes)
+    lacks_evidence = preview.needs_totals and not (
+        has_hours or has_totals or preview.columns.get_indexes(VoteColumnRole.VOTED)
+    )
+    named = {line.party_id for line in preview.lines if line.party_id and line.status is not BallotStatus.ABSENT}
+    return lacks_evidence and 2 * len(named) > len(context.moment.electors)
+
+
+def _check_unresolved_lines(preview: VoteImportPreview, context: VoteImportContext) -> None:
+    """Block the import if unresolved lines could change a result, giving unknown voters maximum weight."""
+    waiting = preview.unresolved_lines
+    if not waiting:
+        return
+    counted = {line.party_id for line in preview.lines if line.status is BallotStatus.COUNTED and line.party_id}
+    givers_by_holder = group_givers_by_holder(context, counted)
+    max_votes = max(
+        (
+            elector.votes + sum(context.electors[giver].votes for giver in givers_by_holder.get(party_id, ()))
+            for party_id, elector in context.moment.electors.items()
+            if party_id not in counted
+        ),
+        default=1,
+    )
+    is_quorate = (
+        preview.quorum is None or preview.quorum.is_reached or not context.live_meeting.statutes.quorum_counts_advance
+    )
+    uncertain = []
+    for box in preview.boxes:
+        poll_lines = [line for line in waiting if not line.topic or box.poll.key in line.ballots or not line.ballots]
+        votes = sum(line.votes or max_votes for line in poll_lines)
+        if votes and (preview.needs_totals or not (box.is_final and is_quorate) or box.could_outcome_change(votes)):
+            uncertain.append(box.poll)
+    preview.uncertain_polls = uncertain
+    if uncertain:
+        message = N_("Settle the lines that wait: they may change {names}.")
+        preview.block_import(VoteImportBlocker.LINES, message, names=format_list([poll.name for poll in uncertain]))
+
+
+def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> None:
+    """Check the totals against the listed voters or, without a list, against the people attending."""
+    counted = [box for box in preview.boxes if box.total_counts]
+    if not counted and (context.is_meeting_closed or (preview.result is not None and preview.boxes)):
+        preview.block_import(VoteImportBlocker.TOTALS, N_("Type the totals of the vote."))
+    for box in counted:
+        if not box.voters and (preview.table is not None or not context.is_in_session or box.poll.seats is not None):
+            preview.block_import(
+                VoteImportBlocker.FILE, N_("Totals do not tell who voted: drop the list of those who voted too.")
+            )
+        for college in dict.fromkeys((*box.poll.colleges, *box.counts)):
+            reason = find_totals_mismatch(
+                box.poll,
+                box.counts.get(college, {}),
+                count_expected_votes(box, college, context),
+                is_at_most=not box.voters,
+            )
+            if reason is not None:
+                name = " · ".join(filter(None, (box.poll.name, college)))
+                preview.block_import(
+                    VoteImportBlocker.TOTALS,
+                    N_("{name}: {reason}"),
+                    name=name,
+                    reason=UserError(reason[0], **reason[1]),
+                )
+
+
+def count_expected_votes(box: BallotBox, college: str, context: VoteImportContext) -> int:
+    """Count the votes that a college's totals must cover: those of listed voters, else of attendees."""
+    if box.voters:
+        return box.votes[college]
+    attendees = (
+        context.electors[party_id] for party_id in context.moment.voters() - box.poll.recused - box.poll.cast.keys()
+    )
+    return sum(elector.votes for elector in attendees if box.poll.colleges == ("",) or elector.college == college)

@@ -1,0 +1,149 @@
+"""Build the weighted voter list and the questions to hand to an e-voting tool."""
+
+from __future__ import annotations
+
+import csv
+import enum
+import io
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from secretariat.core.i18n import N_, TextChoices, _, ngettext
+from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
+from secretariat.features.meetings.voting.rules.evoting.import_context import (
+    ABSTENTION,
+    Poll,
+    VoteImportContext,
+    VoterContact,
+)
+from secretariat.formats.table_writer import escape_csv_cell
+
+
+class VotingTool(TextChoices):
+    BELENIOS = "belenios", N_("Belenios")
+    BALOTILO = "balotilo", N_("Balotilo")
+    LIMESURVEY = "limesurvey", N_("LimeSurvey")
+    FORM = "form", N_("Form")
+    TABLE = "table", N_("Another tool")
+
+
+class VoterStatus(enum.Enum):
+    """State whether a voter is exported, or left out as represented or without an e-mail."""
+
+    LISTED = enum.auto()
+    REPRESENTED = enum.auto()
+    UNREACHED = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvitedVoter:
+    """Hold a voter to export; ``id`` is the party's, ``weight`` includes the votes of proxy ``givers``."""
+
+    id: int
+    number: str
+    name: str
+    college: str
+    contact: VoterContact
+    weight: int
+    givers: tuple[str, ...]
+    holder: str
+    status: VoterStatus
+
+
+def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]:
+    """List all entitled voters for an e-voting tool, proxy holders first.
+
+    A proxy is ignored if its holder is represented in turn.
+    """
+    holders = {giver: holder for giver, holder in context.holders.items() if holder not in context.holders}
+    givers_by_holder: dict[int, list[int]] = {}
+    for giver, holder in holders.items():
+        givers_by_holder.setdefault(holder, []).append(giver)
+    rows = []
+    for party_id, elector in context.moment.electors.items():
+        givers = sorted(
+            (context.electors[giver] for giver in givers_by_holder.get(party_id, ())), key=lambda giver: giver.sort_key
+        )
+        contact = context.contacts.get(party_id, VoterContact())
+        proxy_holder = context.electors.get(holders.get(party_id, 0))
+        rows.append(
+            InvitedVoter(
+                id=party_id,
+                number=elector.number,
+                name=elector.name,
+                college=elector.college,
+                contact=contact,
+                weight=elector.votes + sum(giver.votes for giver in givers),
+                givers=tuple(giver.name for giver in givers),
+                holder=proxy_holder.name if proxy_holder else "",
+                status=VoterStatus.REPRESENTED
+                if party_id in holders
+                else VoterStatus.LISTED
+                if contact.email
+                else VoterStatus.UNREACHED,
+            )
+        )
+    return tuple(sorted(rows, key=lambda row: (not row.givers, context.electors[row.id].sort_key)))
+
+
+def get_voter_login(tool: VotingTool, row: InvitedVoter) -> str:
+    """Return a voter's identifier in a tool: the token for LimeSurvey, else the number or e-mail."""
+    return row.contact.token if tool is VotingTool.LIMESURVEY else row.number or row.contact.email
+
+
+def build_voters_table(
+    tool: VotingTool, rows: Sequence[InvitedVoter]
+) -> tuple[tuple[str, ...], list[tuple[str | int, ...]]]:
+    """Build the (headers, rows) of the voter list in a tool's layout; headers may be empty."""
+    listed = [row for row in rows if row.status is VoterStatus.LISTED]
+    if tool is VotingTool.BELENIOS:
+        return (), [(row.contact.email, get_voter_login(tool, row), row.weight) for row in listed]
+    if tool is VotingTool.LIMESURVEY:
+        return ("firstname", "lastname", "email", "token", "attribute_1"), [
+            (contact.first_name, contact.last_name or row.name, contact.email, contact.token, row.weight)
+            for row in listed
+            for contact in (row.contact,)
+        ]
+    if tool is VotingTool.BALOTILO:
+        return (_("Name"), _("E-mail"), _("Votes")), [(row.name, row.contact.email, row.weight) for row in listed]
+    if tool is VotingTool.FORM:
+        return (), [(email,) for email in dict.fromkeys(row.contact.email for row in listed)]
+    headers = _("Number"), _("Name"), _("First name"), _("Last name"), _("E-mail"), _("College"), _("Votes")
+    return (*headers, _("Proxies held")), [
+        (row.number, row.name, contact.first_name, contact.last_name, contact.email, row.college, row.weight, givers)
+        for row in listed
+        for contact, givers in [(row.contact, ", ".join(row.givers))]
+    ]
+
+
+def format_voter_list(tool: VotingTool, rows: Sequence[InvitedVoter]) -> str:
+    """Format the voter list for an e-voting tool: delimited rows, or one line of e-mails for a form."""
+    headers, lines = build_voters_table(tool, rows)
+    if tool is VotingTool.FORM:
+        return ", ".join(str(line[0]) for line in lines)
+    if tool is not VotingTool.BELENIOS:  # the others may be opened in a spreadsheet
+        lines = [tuple(escape_csv_cell(str(cell)) for cell in line) for line in lines]
+    text = io.StringIO()
+    writer = csv.writer(text, delimiter="\t" if tool is VotingTool.TABLE else ",", lineterminator="\n")
+    writer.writerows([*filter(None, [headers]), *lines])
+    return text.getvalue()
+
+
+def format_poll_questions(polls: Sequence[Poll]) -> str:
+    """Format the questions and answers for an e-voting tool, worded so that the import recognises them."""
+    blocks = []
+    for poll in polls:
+        title = poll.full_name
+        names = {
+            key: f"{key}. {name}" if poll.stage is not None and not poll.is_for_or_against else name
+            for key, name in poll.subjects.items()
+        }
+        if poll.is_majority_judgment or poll.is_by_approval:
+            blocks += [[f"{title} [{name}]", *poll.get_grades(key).values()] for key, name in names.items()]
+        elif poll.seats is None:
+            blocks.append([title, *names.values(), poll.neutral_choices[ABSTENTION]])
+        else:
+            max_choices = get_max_names_per_ballot(poll.seats.kind, poll.seats.seats)
+            limit = ngettext("one choice", "{count} choices at most", max_choices)
+            blocks.append([f"{title} ({limit})", *names.values()])
+    return "\n\n".join("\n".join(block) for block in blocks) + "\n"

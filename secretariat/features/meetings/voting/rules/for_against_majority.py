@@ -1,0 +1,250 @@
+"""Decide for-or-against votes: majority bases, exact fractions, ties and the chair's casting vote."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from fractions import Fraction
+from typing import Any
+
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.features.association.rules import MajorityBase
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
+
+HALF = Fraction(1, 2)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteTally:
+    """Hold non-negative vote counts by choice. Tallies can be added.
+
+    Between proposals, ``boxes`` replaces for and against: key « B » holds a version's votes, « B1 » to « B5 » a
+    proposal's votes per grade, best first. Zero counts are left out.
+    """
+
+    for_count: int = 0
+    against_count: int = 0
+    abstention_count: int = 0
+    blank_count: int = 0
+    null_count: int = 0
+    boxes: Mapping[str, int] = field(default_factory=dict, hash=False)
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "boxes", {box: votes for box, votes in (self.boxes or {}).items() if votes})
+        if min(self.to_json().values()) < 0:
+            raise ValueError("votes are counted from zero up")
+
+    @property
+    def expressed(self) -> int:
+        """Return the votes for, against or for a version; in majority judgment, the largest proposal total."""
+        judged: Counter[str] = Counter()
+        for box, votes in self.boxes.items():
+            judged[box[0] if box[1:] else ""] += votes
+        return self.for_count + self.against_count + max(judged.values(), default=0)
+
+    @property
+    def total(self) -> int:
+        """Return the number of all votes, including abstentions, blank and null votes."""
+        return self.expressed + self.abstention_count + self.blank_count + self.null_count
+
+    @property
+    def is_unanimous(self) -> bool:
+        """Return whether there is at least one vote and all votes are in favour."""
+        return 0 < self.for_count == self.total
+
+    def __add__(self, other: VoteTally) -> VoteTally:
+        return VoteTally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
+
+    def get_votes(self, choice: BallotChoice | str) -> int:
+        """Return the votes for a choice, or for a key of ``boxes``."""
+        return self.to_json().get(_get_count_key(choice), 0)
+
+    def with_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
+        """Return a copy of the tally with the count of one choice or box set to ``votes``."""
+        return VoteTally.from_json(self.to_json() | {_get_count_key(choice): votes})
+
+    def with_added_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
+        """Return a copy of the tally with ``votes`` added to one choice or box."""
+        return self.with_votes(choice, self.get_votes(choice) + votes)
+
+    def to_json(self) -> dict[str, int]:
+        """Return all counts, including those of ``boxes``, as a flat dict."""
+        return {**{name: getattr(self, name) for name in _COUNT_FIELDS}, **self.boxes}
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, int]) -> VoteTally:
+        """Rebuild a stored tally; missing counts are 0 and any other keys go into ``boxes``."""
+        boxes = {name: votes for name, votes in data.items() if name not in _COUNT_FIELDS}
+        return cls(**{name: data.get(name, 0) for name in _COUNT_FIELDS}, boxes=boxes)
+
+
+def _get_count_key(choice: BallotChoice | str) -> str:
+    return f"{choice.value}_count" if isinstance(choice, BallotChoice) else choice
+
+
+_COUNT_FIELDS = tuple(map(_get_count_key, BallotChoice))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MajorityRule:
+    """Hold the majority required by a vote (AG-24).
+
+    ``fraction`` None is the simple majority: more for than against (AG-23). Unanimity is the fraction 1, not strict.
+    """
+
+    fraction: Fraction | None = HALF
+    base: MajorityBase = MajorityBase.EXPRESSED
+    is_strict: bool = True
+    has_casting_vote: bool = False
+    article: str = ""
+
+    @property
+    def is_simple(self) -> bool:
+        """Return whether the rule amounts to more votes for than against."""
+        return self.fraction is None or (
+            self.fraction == HALF and self.is_strict and self.base is MajorityBase.EXPRESSED
+        )
+
+    @property
+    def is_unanimity(self) -> bool:
+        return self.fraction == 1
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "fraction": serialize_fraction(self.fraction),
+            "base": self.base.value,
+            "is_strict": self.is_strict,
+            "has_casting_vote": self.has_casting_vote,
+            "article": self.article,
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> MajorityRule:
+        return cls(
+            fraction=deserialize_fraction(data["fraction"]),
+            base=MajorityBase(data["base"]),
+            is_strict=data["is_strict"],
+            has_casting_vote=data["has_casting_vote"],
+            article=data["article"],
+        )
+
+
+def serialize_fraction(fraction: Fraction | None) -> str:
+    """Format a fraction for storage, e.g. « 2/3 »; empty for None (the simple majority)."""
+    return "" if fraction is None else f"{fraction.numerator}/{fraction.denominator}"
+
+
+def deserialize_fraction(text: str) -> Fraction | None:
+    """Parse a stored fraction such as « 2/3 »; None for an empty text."""
+    return Fraction(text) if text else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MajorityBaseTotals:
+    """Hold the vote totals of the present, the represented and the whole roll."""
+
+    present: int = 0
+    represented: int = 0
+    roll: int = 0
+
+
+class Verdict(TextChoices):
+    """List the reasons for which a vote is adopted or rejected."""
+
+    REACHED = "reached", N_("{votes} votes for, {needed} needed")
+    NOT_REACHED = "not_reached", N_("{votes} votes for, {needed} needed")
+    OPPOSED = "opposed", N_("too many votes against: rejected")
+    TIE = "tie", N_("as many votes for as against: rejected")  # AG-25
+    CASTING_FOR = "casting_for", N_("as many votes for as against: the chair’s vote decides, for")
+    CASTING_AGAINST = "casting_against", N_("as many votes for as against: the chair’s vote decides, against")
+    NOBODY = "nobody", N_("nobody voted for or against: rejected")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MajorityOutcome:
+    """Hold the result of a for-or-against vote that required ``needed`` votes out of ``base_count``.
+
+    ``awaits_casting`` means that the chair's still unknown vote would decide; until then it is a rejection.
+    """
+
+    is_adopted: bool
+    verdict: Verdict
+    base_count: int
+    needed: int
+    for_count: int
+    is_tie: bool
+    is_unanimous: bool
+    awaits_casting: bool = False
+
+    @property
+    def reason(self) -> Reason:
+        """Return the verdict's label, with the votes obtained and needed if it quotes them."""
+        values = {"votes": self.for_count, "needed": self.needed}
+        return self.verdict.label, values if self.verdict in _VERDICTS_WITH_COUNTS else {}
+
+
+_VERDICTS_WITH_COUNTS = frozenset({Verdict.REACHED, Verdict.NOT_REACHED})
+
+
+def compute_majority_base(tally: VoteTally, base: MajorityBase, bases: MajorityBaseTotals) -> int:
+    """Compute the number of votes that the majority's fraction applies to (AG-24)."""
+    return {
+        MajorityBase.EXPRESSED: tally.expressed,
+        MajorityBase.BALLOTS: tally.expressed + tally.blank_count + tally.null_count,
+        MajorityBase.VOTERS: tally.total,
+        MajorityBase.PRESENT_AND_REPRESENTED: bases.present + bases.represented,
+        MajorityBase.PRESENT: bases.present,
+        MajorityBase.ROLL: bases.roll,
+        MajorityBase.CONSENT: tally.total,
+    }[base]
+
+
+def compute_votes_needed(base: int, fraction: Fraction, is_strict: bool) -> int:
+    """Compute the fewest votes that reach a fraction of a base, or exceed it if strict; at least 1."""
+    whole, rest = divmod(base * fraction.numerator, fraction.denominator)
+    return max(1, whole + 1 if is_strict or rest else whole)
+
+
+def decide_by_majority(
+    tally: VoteTally, rule: MajorityRule, bases: MajorityBaseTotals, casting: BallotChoice | None = None
+) -> MajorityOutcome:
+    """Decide whether a for-or-against vote is adopted under a majority rule, and why.
+
+    Whatever the fraction, more votes for than against are needed: a tie is a rejection (AG-25). If the statutes give a
+    casting vote, half of the base is enough in a tie when the chair votes for.
+    """
+    base = compute_majority_base(tally, rule.base, bases)
+    if rule.fraction is None:
+        base, needed = tally.expressed, compute_votes_needed(tally.expressed, HALF, True)
+    else:
+        needed = compute_votes_needed(base, rule.fraction, rule.is_strict)
+    is_reached = tally.for_count >= needed
+    is_tie = 0 < tally.for_count == tally.against_count
+    is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
+    may_cast = (
+        is_tie
+        and not is_opposed
+        and rule.has_casting_vote
+        and tally.for_count >= compute_votes_needed(base, rule.fraction or HALF, False)
+    )
+    verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
+    if is_opposed and verdict is Verdict.REACHED:
+        verdict = Verdict.OPPOSED
+    elif not tally.expressed:
+        verdict = Verdict.NOBODY
+    elif may_cast and casting in (BallotChoice.FOR, BallotChoice.AGAINST):
+        verdict = Verdict.CASTING_FOR if casting is BallotChoice.FOR else Verdict.CASTING_AGAINST
+    elif is_tie:
+        verdict = Verdict.TIE
+    return MajorityOutcome(
+        is_adopted=verdict in (Verdict.REACHED, Verdict.CASTING_FOR),
+        verdict=verdict,
+        base_count=base,
+        needed=needed,
+        for_count=tally.for_count,
+        is_tie=is_tie,
+        is_unanimous=tally.is_unanimous,
+        awaits_casting=may_cast and casting is None,
+    )

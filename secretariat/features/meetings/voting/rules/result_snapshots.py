@@ -1,0 +1,226 @@
+"""Hold the figures of a proclaimed vote, which are stored and printed but never recomputed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, fields
+from datetime import datetime
+from fractions import Fraction
+from typing import Any
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.meetings.voting.rules.college_weighting import CollegesOutcome
+from secretariat.features.meetings.voting.rules.electorate import Electorate
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityOutcome,
+    MajorityRule,
+    Verdict,
+    VoteTally,
+    serialize_fraction,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GroupTally:
+    """Hold the tally of one college or voting channel, or of all voters if not broken down."""
+
+    tally: VoteTally
+    counted_as: VoteChannel = VoteChannel.ALL
+    college: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChannelTurnout:
+    """Hold the number of people and votes in one voting channel."""
+
+    people_count: int
+    votes: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuorumSnapshot:
+    """Hold the quorum at the time of a vote; ``threshold`` is None if the statutes set none."""
+
+    base: int
+    threshold: int | None
+    counted: int
+    counts_votes: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecusalSnapshot:
+    """Hold a voter recused from a proclaimed vote, with the reason."""
+
+    party_id: int
+    name: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CollegeSnapshot:
+    """Hold one college's result with exact fractions as text; ``share`` is empty if it cast no vote."""
+
+    college: str
+    weight: str
+    share: str
+    tally: VoteTally
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposalRanking:
+    """Rank proposals by letter: ``order`` starts with the best, ``retained`` is the winner or empty.
+
+    ``profiles`` holds each one's votes: one number for a version, five for majority judgment; with colleges they are
+    relative weights. ``level`` are tied for first place. ``staying`` go to another round or, if alone, to the final
+    vote.
+    """
+
+    profiles: Mapping[str, tuple[int, ...]]
+    order: str
+    retained: str = ""
+    level: str = ""
+    staying: str = ""
+
+    def to_json(self) -> dict[str, Any]:
+        return asdict(self) | {"profiles": {letter: list(profile) for letter, profile in self.profiles.items()}}
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> ProposalRanking:
+        return cls(**{**data, "profiles": {letter: tuple(profile) for letter, profile in data["profiles"].items()}})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteFigures:
+    """Hold the snapshot taken when a vote's result was proclaimed.
+
+    ``explanation`` justifies a difference between ``votes_present`` and ``tally``. ``base_count`` and ``needed`` are
+    votes; with colleges they are 0 and ``score`` decides. ``ranking`` is None for a for-or-against vote.
+    """
+
+    at: datetime
+    opened_at: datetime | None
+    ways: Mapping[VoteChannel, ChannelTurnout]
+    votes_present: int
+    quorum: QuorumSnapshot
+    tally: VoteTally
+    by_way: Mapping[VoteChannel, VoteTally]
+    by_college: tuple[CollegeSnapshot, ...]
+    rule: MajorityRule
+    base_count: int
+    needed: int
+    score: str
+    verdict: Verdict
+    is_adopted: bool
+    is_tie: bool
+    is_unanimous: bool
+    casting: BallotChoice | None
+    recused: tuple[RecusalSnapshot, ...]
+    explanation: str
+    ranking: ProposalRanking | None = None
+
+    @property
+    def difference(self) -> int:
+        """Return the number of votes that were present but not counted."""
+        return self.votes_present - self.tally.total
+
+    @property
+    def has_colleges(self) -> bool:
+        return bool(self.by_college)
+
+    def to_json(self) -> dict[str, Any]:
+        """Serialise the figures, with instants in ISO format and fractions as text."""
+        data = {field.name: getattr(self, field.name) for field in fields(VoteFigures) if field.name != "ranking"}
+        if self.ranking is not None:
+            data["ranking"] = self.ranking.to_json()
+        return data | {
+            "at": self.at.isoformat(),
+            "opened_at": self.opened_at.isoformat() if self.opened_at else None,
+            "ways": {channel.value: asdict(figures) for channel, figures in self.ways.items()},
+            "quorum": asdict(self.quorum),
+            "tally": self.tally.to_json(),
+            "by_way": {channel.value: tally.to_json() for channel, tally in self.by_way.items()},
+            "by_college": [asdict(college) | {"tally": college.tally.to_json()} for college in self.by_college],
+            "rule": self.rule.to_json(),
+            "verdict": self.verdict.value,
+            "casting": self.casting.value if self.casting else None,
+            "recused": [asdict(recusal) for recusal in self.recused],
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> VoteFigures:
+        return cls(
+            **{
+                **data,
+                "at": datetime.fromisoformat(data["at"]),
+                "opened_at": datetime.fromisoformat(data["opened_at"]) if data["opened_at"] else None,
+                "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
+                "quorum": QuorumSnapshot(**data["quorum"]),
+                "tally": VoteTally.from_json(data["tally"]),
+                "by_way": {
+                    VoteChannel(channel): VoteTally.from_json(tally) for channel, tally in data["by_way"].items()
+                },
+                "by_college": tuple(
+                    CollegeSnapshot(**{**college, "tally": VoteTally.from_json(college["tally"])})
+                    for college in data["by_college"]
+                ),
+                "rule": MajorityRule.from_json(data["rule"]),
+                "verdict": Verdict(data["verdict"]),
+                "casting": BallotChoice(data["casting"]) if data["casting"] else None,
+                "recused": tuple(RecusalSnapshot(**recusal) for recusal in data["recused"]),
+                "ranking": ProposalRanking.from_json(data["ranking"]) if "ranking" in data else None,
+            }
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteDecision:
+    """Hold the result of a count, weighted or not. ``awaits_casting`` is true until a tie is settled."""
+
+    is_adopted: bool
+    verdict: Verdict
+    base_count: int
+    needed: int
+    score: Fraction | None
+    is_tie: bool
+    is_unanimous: bool
+    awaits_casting: bool
+    by_college: tuple[CollegeSnapshot, ...] = ()
+    ranking: ProposalRanking | None = None
+
+
+def build_majority_decision(outcome: MajorityOutcome) -> VoteDecision:
+    """Convert the outcome of a vote without college weights to a ``VoteDecision``."""
+    return copy_fields(VoteDecision, outcome, score=None)
+
+
+def build_college_decision(outcome: CollegesOutcome) -> VoteDecision:
+    """Convert the outcome of a vote weighted by college to a ``VoteDecision``."""
+    tally = sum((result.tally for result in outcome.shares), VoteTally())
+    return copy_fields(
+        VoteDecision,
+        outcome,
+        base_count=0,
+        needed=0,
+        is_unanimous=tally.is_unanimous,
+        by_college=tuple(
+            CollegeSnapshot(
+                college=result.college,
+                weight=serialize_fraction(result.weight),
+                share=serialize_fraction(result.share),
+                tally=result.tally,
+            )
+            for result in outcome.shares
+        ),
+    )
+
+
+def compute_turnout_by_channel(electorate: Electorate) -> dict[VoteChannel, ChannelTurnout]:
+    """Count the people and votes of each voting channel in use."""
+    return {
+        channel: ChannelTurnout(
+            people_count=electorate.count_channel_voters(channel), votes=electorate.count_channel_votes(channel)
+        )
+        for channel in VoteChannel
+        if electorate.count_channel_voters(channel)
+    }

@@ -1,0 +1,23 @@
+"""Prepare, hold and proclaim resolutions and elections, with one method per user action."""
+
+from __future__ import annotations
+
+from secretariat.features.meetings.voting.service.advance_vote_rulings import AdvanceVoteRulingActions
+from secretariat.features.meetings.voting.service.election_setup import ElectionSetupActions
+from secretariat.features.meetings.voting.service.evoting_import import EvotingActions
+from secretariat.features.meetings.voting.service.resolution_setup import ResolutionSetupActions
+from secretariat.features.meetings.voting.service.secret_ballot_request import SecretBallotRequestActions
+from secretariat.features.meetings.voting.service.vote_count_entry import CountActions
+from secretariat.features.meetings.voting.service.voting_method_and_ties import VotingMethodActions
+
+
+class VotingService(
+    ResolutionSetupActions,
+    SecretBallotRequestActions,
+    CountActions,
+    ElectionSetupActions,
+    EvotingActions,
+    VotingMethodActions,
+    AdvanceVoteRulingActions,
+):
+    """Combine all actions on votes, which the sibling modules implement."""

@@ -1,0 +1,89 @@
+"""Record whether the chair lets advance votes count after their text or proxy changed."""
+
+from __future__ import annotations
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
+from secretariat.features.meetings.voting.queries import advance_votes_needing_ruling as advance_vote_queries
+from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.imported_election_ballots import delete_imported_boxes
+from secretariat.features.meetings.voting.service.vote_reset import clear_resolution_votes
+from secretariat.features.meetings.voting.text import format_chair_ruling
+
+
+class ChairRulingRequiredError(UserError):
+    """Raised when advance votes still need the chair's ruling."""
+
+
+class AdvanceVoteRulingActions(VotingServiceBase):
+    """Read and rule on the advance votes of polls that are not open yet."""
+
+    advance_vote_issues = query_method(advance_vote_queries.find_advance_vote_issues)
+    advance_polls_by_party = query_method(advance_vote_queries.load_advance_polls_by_party)
+
+    def record_chair_ruling(self, meeting_id: int, issue: AdvanceVoteIssue, *, are_counted: bool) -> None:
+        """Keep or discard questioned advance votes, and add a note for the minutes.
+
+        Raises ``VoteStateError`` if the issue no longer exists.
+        """
+        message = N_("Votes cast in advance kept") if are_counted else N_("Votes cast in advance set aside")
+        with self._store.write(message) as unit:
+            self._lock_meeting(unit, meeting_id)
+            if issue not in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id):
+                raise VoteStateError(N_("These votes were decided on, or have changed meanwhile."))
+            boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
+            id_ = boxes[0].resolution_id
+            subject = unit.get(Election, boxes[0].election_id or 0) if id_ is None else unit.get(Resolution, id_)
+            text = subject.text if isinstance(subject, Resolution) else ""
+            if are_counted:
+                key = advance_vote_queries.build_ruling_key(issue.poll, issue.giver_id)
+                for box in boxes:
+                    file = unit.get(OnlineVote, box.online_vote_id)
+                    file.meanings = {**file.meanings, key: advance_vote_queries.compute_text_digest(text)}
+            elif issue.giver_id is not None and id_ is not None and issue.set_aside < _sum_votes(boxes):
+                _remove_giver_vote(unit, id_, issue.giver_id, boxes)
+            else:
+                if isinstance(subject, Resolution):
+                    clear_resolution_votes(unit, subject)
+                delete_imported_boxes(unit, boxes)
+            unit.touch(subject)
+            note = format_chair_ruling(issue, are_counted=are_counted)
+            unit.add(
+                LiveMeetingNote(meeting_id=meeting_id, agenda_item_id=subject.agenda_item_id, at=unit.now, text=note)
+            )
+
+
+def check_no_pending_ruling(unit: WriteUnit, meeting_id: int, poll: str) -> None:
+    """Raise ``ChairRulingRequiredError`` if a poll's advance votes await the chair's ruling."""
+    if any(issue.poll == poll for issue in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id)):
+        raise ChairRulingRequiredError(N_("The chair first decides whether the votes cast in advance count."))
+
+
+def _sum_votes(boxes: list[OnlineBox]) -> int:
+    return sum(votes for box in boxes for _party_id, votes, _by in box.voters)
+
+
+def _remove_giver_vote(unit: WriteUnit, resolution_id: int, giver_id: int, boxes: list[OnlineBox]) -> None:
+    """Remove a proxy giver's non-secret vote from the named votes, the counts and its imported box."""
+    vote = queries.load_named_votes(unit.session, resolution_id)[giver_id]
+    meeting = unit.get(Meeting, unit.get(Resolution, resolution_id).meeting_id)
+    moment = queries.load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
+    box = next(box for box in boxes if any(voter[0] == giver_id for voter in box.voters))
+    college = moment.electors[giver_id].college if "" not in box.counts else ""
+    for row in queries.load_count_records(unit.session, resolution_id):
+        if (row.college, row.counted_as) == (college, vote.counted_as):
+            row.set_tally(copy_fields(VoteTally, row).with_added_votes(vote.choice, -vote.votes))
+    remaining = VoteTally.from_json(box.counts[college]).with_added_votes(vote.choice, -vote.votes)
+    box.counts = {**box.counts, college: remaining.to_json()}
+    box.voters = [voter for voter in box.voters if voter[0] != giver_id]
+    unit.delete(vote)

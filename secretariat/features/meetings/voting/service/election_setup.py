@@ -1,0 +1,228 @@
+"""Prepare elections and their candidates before the first round, checking the statutes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import collapse_spaces, is_same_name
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.committees import queries as committee_queries
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.evoting_imports import has_imported_ballots, load_round_ballot_boxes
+from secretariat.features.meetings.voting.rows import ElectionRow
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
+from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.meetings.voting.service.slate_vote import delete_slate_resolution, sync_slate_resolution
+from secretariat.features.meetings.voting.service.vote_reset import (
+    ALREADY_COUNTED_MESSAGE,
+    IMPORTED_OPENLY_MESSAGE,
+    VotesAlreadyCountedError,
+    has_cast_votes,
+)
+from secretariat.features.members.models import Party
+
+
+class DuplicateCandidateError(UserError):
+    """Raised when a candidate is entered twice in one election."""
+
+
+class CandidateListRequiredError(UserError):
+    """Raised when a candidate in a list election has no list."""
+
+
+class IneligibleCandidateError(UserError):
+    """Raised when the statutes reject a candidate that does not meet their conditions."""
+
+
+class ElectionSetupActions(VotingServiceBase):
+    """Prepare elections and their candidates."""
+
+    def elections(self, meeting_id: int) -> tuple[ElectionRow, ...]:
+        """Load a meeting's elections with their candidates, warnings and rounds."""
+        with self._store.read() as unit:
+            return election_queries.load_election_rows(unit.session, meeting_id, self._today(unit))
+
+    def election(self, election_id: int) -> ElectionRow:
+        """Load one election with its candidates, warnings and rounds."""
+        with self._store.read() as unit:
+            return election_queries.load_election_row(unit.session, unit.get(Election, election_id), self._today(unit))
+
+    def save_election(self, command: SaveElection) -> int:
+        """Add an election, or update one before its first round, and return its id."""
+        with self._store.write("") as unit:
+            body = _get_or_create_committee(unit, command)
+            title = collapse_spaces(command.title) or body.name
+            unit.label(N_("Election “{title}” recorded"), title=title)
+            has_public_ballots = False
+            if command.election_id is None:
+                meeting = self._lock_meeting(unit, command.meeting_id)
+            else:
+                meeting, existing = self._lock_unstarted_election(unit, command.election_id)
+                is_other_ballot = (command.kind or existing.kind, command.seats) != (existing.kind, existing.seats)
+                if is_other_ballot and load_round_ballot_boxes(unit.session, existing.id, 1):
+                    raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
+                has_public_ballots = not existing.is_secret and has_imported_ballots(
+                    unit.session, OnlineBox.election_id, existing.id
+                )
+            statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+            is_secret = statutes.elections_are_secret
+            if command.agenda_item_id is not None:
+                is_secret |= unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
+                delete_placeholder_resolutions(unit, meeting.id, command.agenda_item_id)
+            default_kind = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
+            election = unit.save(
+                Election,
+                command.election_id,
+                replace(command, kind=command.kind or default_kind),
+                body_id=body.id,
+                title=title,
+                tie_break=command.tie_break or statutes.tie_break,
+                is_secret=is_secret if command.is_secret is None else command.is_secret,
+            )
+            if has_public_ballots and election.is_secret:
+                raise VoteStateError(IMPORTED_OPENLY_MESSAGE)
+            sync_slate_resolution(unit, meeting, election)
+            return election.id
+
+    def remove_election(self, election_id: int, version: int | None = None) -> None:
+        """Remove an election and its candidates before the first round."""
+        with self._store.write("") as unit:
+            _meeting, election = self._lock_unstarted_election(unit, election_id, version)
+            unit.label(N_("Election “{title}” removed"), title=election.title)
+            for resolution in load_records_by(unit.session, Resolution.election_id, election_id):
+                if resolution.state is ResolutionState.PENDING:
+                    delete_slate_resolution(unit, resolution)
+                else:
+                    resolution.election_id = None
+            for candidate in election_queries.load_candidates(unit.session, election_id):
+                unit.delete(candidate)
+            unit.delete(election)
+
+    def save_candidate(self, command: SaveCandidate, *, adds_seat: bool = False) -> int:
+        """Add or update a candidate and return its id. ``adds_seat`` adds a seat if there are too few.
+
+        Eligibility problems are only warnings unless the statutes enforce them. Raises ``IneligibleCandidateError``,
+        ``DuplicateCandidateError`` or ``CandidateListRequiredError``.
+        """
+        with self._store.write("") as unit:
+            meeting, election = self._lock_unstarted_election(unit, command.election_id)
+            person = None if command.person_id is None else unit.get(Party, command.person_id)
+            organisation = None if command.organisation_id is None else unit.get(Party, command.organisation_id)
+            party = person or organisation
+            name = collapse_spaces(command.name) or (party.name if party else "")
+            unit.label(N_("Candidacy of {name} recorded"), name=name)
+            _check_not_duplicate(unit, command, name)
+            previous_person_id = (
+                None if command.candidate_id is None else unit.get(Candidate, command.candidate_id).person_id
+            )
+            if previous_person_id not in (None, command.person_id) and has_imported_ballots(
+                unit.session, OnlineBox.election_id, election.id
+            ):
+                raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
+            if election.kind is ElectionKind.LIST and not command.list_name.strip():
+                raise CandidateListRequiredError(N_("Candidates stand on lists here: give the name of the list."))
+            member_id = command.organisation_id or command.person_id
+            joined = election_queries.load_join_dates(unit.session, () if member_id is None else (member_id,))
+            candidate = unit.save(
+                Candidate,
+                command.candidate_id,
+                command,
+                name=name,
+                organisation=organisation.name if organisation and person else "",
+                born_on=command.born_on or (person.born_on if person else None),
+                joined_on=command.joined_on or joined.get(member_id or 0),
+            )
+            self._check_eligibility(unit, meeting, election, candidate)
+            if adds_seat:
+                contenders = election_queries.list_contenders(
+                    election_queries.load_candidates(unit.session, election.id)
+                )
+                election.seats = max(election.seats, len(contenders))
+            return candidate.id
+
+    def withdraw_candidate(self, candidate_id: int, version: int | None = None) -> None:
+        """Record that a candidate withdraws or declines a seat.
+
+        Raises ``VoteStateError`` during a round or once the election is closed.
+        """
+        with self._store.write("") as unit:
+            candidate = unit.load(Candidate, candidate_id, version)
+            unit.label(N_("Candidacy of {name} withdrawn"), name=candidate.name)
+            election = unit.get(Election, candidate.election_id)
+            meeting = self._lock_meeting(unit, election.meeting_id, until_signed=True)
+            if election.is_closed:
+                raise VoteStateError(N_("The election “{title}” is closed."), title=election.title)
+            round_ = election_queries.find_open_round(unit.session, meeting.id)
+            if round_ is not None and round_.election_id == election.id:
+                raise VoteStateError(N_("A round is open: close it first."))
+            if candidate.withdrawn_at is not None:
+                raise VoteStateError(N_("{name} has withdrawn already."), name=candidate.name)
+            candidate.withdrawn_at = unit.now
+
+    def _check_eligibility(self, unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate) -> None:
+        """Raise ``IneligibleCandidateError`` if the statutes enforce conditions that the candidate fails."""
+        if not meeting_queries.load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
+            return
+        warnings = election_queries.compute_candidate_warnings(
+            unit.session, meeting, election, [candidate], self._today(unit)
+        )
+        reasons = election_queries.filter_disqualifying_warnings(warnings.get(candidate.id, ()))
+        if reasons:
+            raise IneligibleCandidateError(
+                N_("{name} may not stand: {reasons}."), name=candidate.name, reasons=format_reasons(reasons)
+            )
+
+    def _lock_unstarted_election(
+        self, unit: WriteUnit, election_id: int, version: int | None = None
+    ) -> tuple[Meeting, Election]:
+        """Return the locked meeting and the election. Raises ``VoteStateError`` if voting has begun."""
+        election = unit.load(Election, election_id, version)
+        meeting = self._lock_meeting(unit, election.meeting_id)
+        vote = queries.find_slate_resolution(unit.session, election_id)
+        is_voted = vote is not None and (vote.state is ResolutionState.OPEN or has_cast_votes(unit, vote.id))
+        if is_voted or election.is_closed or election_queries.load_rounds(unit.session, election_id):
+            raise VoteStateError(
+                N_("A round of “{title}” was opened: the election and its candidates no longer change."),
+                title=election.title,
+            )
+        return meeting, election
+
+
+def _get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committee:
+    """Return the election's committee, creating it if needed, as at an association's first assembly."""
+    if not isinstance(command.body_id, CommitteeKind):
+        body = unit.get(Committee, command.body_id)
+        if command.term_months is not None:
+            body.term_months = command.term_months or None
+        return body
+    name = _(command.body_id.label)
+    existing = committee_queries.find_committee_by_name(unit.session, name)
+    return existing or unit.add(Committee(name=name, kind=command.body_id, term_months=command.term_months or None))
+
+
+def _check_not_duplicate(unit: WriteUnit, command: SaveCandidate, name: str) -> None:
+    query = select(Candidate).where(Candidate.election_id == command.election_id, Candidate.withdrawn_at.is_(None))
+    for other in unit.session.scalars(query):
+        if other.id == command.candidate_id:
+            continue
+        if command.person_id is not None and other.person_id is not None:
+            is_same = other.person_id == command.person_id
+        else:
+            is_same = other.organisation_id == command.organisation_id and is_same_name(name, other.name)
+        if is_same:
+            raise DuplicateCandidateError(N_("{name} stands already in this election."), name=name)

@@ -1,0 +1,368 @@
+"""Create, edit, number and remove resolutions before their vote."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.evoting_imports import has_imported_ballots
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, serialize_fraction
+from secretariat.features.meetings.voting.service.base_and_state_checks import (
+    VoteStateError,
+    VotingNotAllowedError,
+    VotingServiceBase,
+)
+from secretariat.features.meetings.voting.service.vote_reset import IMPORTED_OPENLY_MESSAGE, set_resolution_question
+
+_EDITABLE_STATES = (ResolutionState.PENDING,)
+_RENUMBERABLE_STATES = frozenset({ResolutionState.PENDING, ResolutionState.WITHDRAWN})
+_PARTS = tuple(AssemblyPart)
+
+
+class VotingStartedError(UserError):
+    """Raised when resolutions can no longer be removed or renumbered because voting has begun."""
+
+
+class VoteSkipReasonRequiredError(UserError):
+    """Raised when a vote is skipped without the reason that the minutes must give."""
+
+
+class ResolutionSetupActions(VotingServiceBase):
+    """Prepare resolutions before they are voted on."""
+
+    resolutions = query_method(queries.load_resolution_rows)
+
+    def load_default_majority_rules(self, meeting_id: int) -> dict[AssemblyPart, MajorityRule]:
+        """Load the statutes' majority rule for new resolutions, for each part of a meeting."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            parts = _PARTS if meeting.kind is MeetingKind.MIXED else (_resolve_part(meeting, AssemblyPart.ORDINARY),)
+            return {
+                part: queries.build_majority_rule(queries.load_statutes_for_part(unit.session, meeting, part))
+                for part in parts
+            }
+
+    def create_resolutions_from_agenda(self, meeting_id: int) -> tuple[int, ...]:
+        """Create a resolution for each voted agenda item that has no resolution or election; return the ids.
+
+        Rules come from the statutes. In a mixed assembly the extraordinary part follows the extraordinary rules, and
+        numbering continues across both parts (AG-33).
+        """
+        with self._store.write("") as unit:
+            meeting = self._lock_meeting(unit, meeting_id)
+            unit.label(N_("Resolutions of “{title}” prepared from the agenda"), title=meeting.title)
+            existing = queries.load_resolutions(unit.session, meeting_id)
+            covered = {record.agenda_item_id for record in existing}
+            election_items = select(Election.agenda_item_id).where(Election.meeting_id == meeting_id)
+            covered |= set(unit.session.scalars(election_items))
+            items = [
+                item
+                for item in meeting_queries.load_agenda_records(unit.session, meeting_id)
+                if item.ballot is not Ballot.NONE and item.id not in covered
+            ]
+            created = []
+            for item in items:
+                part = _resolve_part(meeting, item.part)
+                resolution = _build_resolution(unit, meeting, part, item, item.title)
+                resolution.text = item.details
+                created.append(resolution)
+            order = {
+                item.id: rank for rank, item in enumerate(meeting_queries.load_agenda_records(unit.session, meeting_id))
+            }
+            if any(record.state not in _RENUMBERABLE_STATES for record in existing):
+                _renumber([*existing, *created])
+            else:
+                _renumber(
+                    sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id or 0, len(order)))
+                )
+            return tuple(unit.add(record).id for record in created)
+
+    def save_resolution(self, command: SaveResolution) -> int:
+        """Add a resolution at the end of its part, or update a pending one, and return its id.
+
+        One added after the convocations were sent, on no announced item, is marked as late (AG-10).
+        """
+        message = N_("Resolution “{title}” changed") if command.resolution_id else N_("Resolution “{title}” added")
+        title = collapse_spaces(command.title)
+        with self._store.write(message, title=title) as unit:
+            item = None if command.agenda_item_id is None else unit.get(MeetingAgendaItem, command.agenda_item_id)
+            if command.resolution_id is not None:
+                meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_EDITABLE_STATES)
+                unit.edit(Resolution, resolution.id, command.version)
+                others = queries.load_resolutions(unit.session, meeting.id)
+            else:
+                meeting = self._lock_meeting(unit, command.meeting_id)
+                others = queries.load_resolutions(unit.session, meeting.id)
+                resolution = _build_resolution(unit, meeting, _resolve_part(meeting, command.part), item, title)
+                others.append(resolution)
+            if meeting.state is MeetingState.OPEN and command.resolution_id is not None:
+                # A change during the meeting is an amendment: the minutes give both texts.
+                _remember_original_text(resolution, command.text)
+            resolution.title, resolution.text = title, command.text.strip()
+            resolution.agenda_item_id = command.agenda_item_id
+            resolution.explanation = command.explanation.strip()
+            if command.resolution_id is not None and resolution.part is not _resolve_part(meeting, command.part):
+                resolution.part = _resolve_part(meeting, command.part)
+            if command.rule is not None:
+                set_majority_rule(resolution, command.rule)
+            if command.question is not None:
+                set_resolution_question(unit, resolution, command.question)
+            if command.method is not None:
+                change_vote_procedure(unit, meeting, resolution, command.method)
+            _renumber(others)
+            return unit.add(resolution).id
+
+    def amend(self, resolution_id: int, text: str, proposed_by: str = "") -> None:
+        """Amend a resolution's text before its vote opens; during the meeting the original is kept too."""
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *_EDITABLE_STATES)
+            unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
+            if not text.strip():
+                raise VoteStateError(N_("Write the text that was put to the vote."))
+            if meeting.state is MeetingState.OPEN:
+                _remember_original_text(resolution, text)
+            resolution.text = text.strip()
+            resolution.amended_by = (
+                (collapse_spaces(proposed_by) or resolution.amended_by) if resolution.presented_text else ""
+            )
+
+    def set_method(self, resolution_id: int, method: VoteProcedure, version: int | None = None) -> None:
+        """Change the procedure (show of hands, roll call, secret ballot…) of a pending or open vote."""
+        with self._store.write("") as unit:
+            states = (ResolutionState.PENDING, ResolutionState.OPEN)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
+            unit.label(N_("Way of voting on resolution {number} changed"), number=resolution.number)
+            change_vote_procedure(unit, meeting, resolution, method)
+
+    def mark_not_put_to_vote(self, resolution_id: int, reason: str, version: int | None = None) -> None:
+        """Record that a resolution's vote was skipped or abandoned, with the mandatory reason."""
+        with self._store.write("") as unit:
+            states = (ResolutionState.PENDING, ResolutionState.OPEN)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
+            unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
+            if not reason.strip():
+                raise VoteSkipReasonRequiredError(
+                    N_("Say why the resolution is not put to the vote: the minutes give the reason.")
+                )
+            resolution.state = ResolutionState.NOT_PUT
+            _switch_slate_to_approval(unit, resolution)
+            # The minutes describe the situation at that time, such as a lost quorum.
+            live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+            is_in_live_meeting = (
+                live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is None
+            )
+            resolution.closed_at = unit.now if is_in_live_meeting else None
+            resolution.explanation = reason.strip()
+
+
+def delete_placeholder_resolutions(unit: WriteUnit, meeting_id: int, item_id: int) -> None:
+    """Delete an agenda item's unedited and unvoted resolutions, because an election replaces them."""
+    item = unit.get(MeetingAgendaItem, item_id)
+    for record in queries.load_resolutions(unit.session, meeting_id):
+        is_pending_on_item = (
+            record.agenda_item_id == item_id and record.state is ResolutionState.PENDING and not record.election_id
+        )
+        if is_pending_on_item and record.text in ("", item.details) and not _has_votes(unit, record.id):
+            delete_resolution(unit, record)
+
+
+def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title: str) -> Resolution:
+    """Add a resolution with the statutes' rule, numbered in agenda order unless later ones were voted."""
+    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
+    item = next((record for record in items if record.id == item_id), None)
+    later = {None, *(record.id for record in items[items.index(item) + 1 :])} if item is not None else set()
+    existing = queries.load_resolutions(unit.session, meeting.id)
+    resolution = _build_resolution(
+        unit, meeting, _resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY), item, title
+    )
+    after = list(
+        takewhile(
+            lambda record: record.state in _RENUMBERABLE_STATES and record.agenda_item_id in later, reversed(existing)
+        )
+    )
+    resolution.number = after[-1].number if after else max((record.number for record in existing), default=0) + 1
+    for record in after:
+        record.number += 1
+    return unit.add(resolution)
+
+
+def delete_resolution(unit: WriteUnit, resolution: Resolution) -> None:
+    """Delete a resolution and renumber the later ones, unless one of them was voted on."""
+    existing = queries.load_resolutions(unit.session, resolution.meeting_id)
+    after = [other for other in existing if other.number > resolution.number]
+    if all(other.state in _RENUMBERABLE_STATES for other in after):
+        for other in after:
+            other.number -= 1
+    _delete(unit, resolution)
+
+
+def _switch_slate_to_approval(unit: WriteUnit, resolution: Resolution) -> None:
+    """Make a slate's election a vote on each candidate, after the slate vote was abandoned."""
+    if resolution.election_id is not None:
+        unit.get(Election, resolution.election_id).kind = ElectionKind.APPROVAL
+
+
+def delete_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
+    """Delete the resolutions and elections of an agenda item or, for None, of the whole meeting.
+
+    Raises ``VotingStartedError`` if voting has begun.
+    """
+    existing = queries.load_resolutions(unit.session, meeting_id)
+    to_delete = [record for record in existing if item_id in (None, record.agenda_item_id)]
+    meeting_elections = unit.session.scalars(select(Election).where(Election.meeting_id == meeting_id))
+    elections = [record for record in meeting_elections if item_id in (None, record.agenda_item_id)]
+    is_begun = any(election_queries.load_rounds(unit.session, record.id) for record in elections)
+    if is_begun or any(_has_votes(unit, record.id) for record in to_delete):
+        raise VotingStartedError(_VOTING_STARTED_MESSAGE)
+    if to_delete:
+        _check_none_voted(existing)
+    for resolution in to_delete:
+        _delete(unit, resolution)
+    _renumber([record for record in existing if record not in to_delete])
+    for election in elections:
+        for row in (*election_queries.load_candidates(unit.session, election.id), election):
+            unit.delete(row)
+
+
+def _has_votes(unit: WriteUnit, resolution_id: int) -> bool:
+    session = unit.session
+    return bool(
+        queries.load_named_votes(session, resolution_id)
+        or queries.load_ballot_marks(session, resolution_id=resolution_id)
+    )
+
+
+def _delete(unit: WriteUnit, resolution: Resolution) -> None:
+    for recusal in queries.load_recusal_rows(unit.session, resolution.id):
+        stored_recusal = queries.find_recusal(unit.session, resolution.id, recusal.party_id)
+        if stored_recusal is not None:
+            unit.delete(stored_recusal)
+    for count in queries.load_count_records(unit.session, resolution.id):
+        unit.delete(count)
+    unit.delete(resolution)
+
+
+_VOTING_STARTED_MESSAGE = N_(
+    "A vote was opened: the resolutions keep their numbers. Choose “Do not put it to the vote” instead."
+)
+
+
+def _resolve_part(meeting: Meeting, part: AssemblyPart) -> AssemblyPart:
+    """Return the part that applies; only a mixed assembly has a choice of two."""
+    if meeting.kind is MeetingKind.EXTRAORDINARY:
+        return AssemblyPart.EXTRAORDINARY
+    return part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY
+
+
+def _build_resolution(
+    unit: WriteUnit, meeting: Meeting, part: AssemblyPart, item: MeetingAgendaItem | None, title: str
+) -> Resolution:
+    is_sent = meeting.state is not MeetingState.DRAFT
+    resolution = Resolution(
+        meeting_id=meeting.id,
+        agenda_item_id=item.id if item is not None else None,
+        number=0,
+        part=part,
+        title=title,
+        method=VoteProcedure.SECRET
+        if item is not None and item.ballot is Ballot.SECRET
+        else VoteProcedure.SHOW_OF_HANDS,
+        is_late=item.is_late if item is not None else is_sent,
+        state=ResolutionState.PENDING,
+        explanation="",
+    )
+    statutes = queries.load_statutes_for_part(unit.session, meeting, part, resolution.agenda_item_id)
+    if statutes.statutes_vote_secret and item is not None and item.subject is AgendaSubject.STATUTES:
+        resolution.method = VoteProcedure.SECRET
+    set_majority_rule(resolution, queries.build_majority_rule(statutes))
+    return resolution
+
+
+def set_majority_rule(resolution: Resolution, rule: MajorityRule) -> None:
+    """Copy a majority rule into a resolution's columns."""
+    resolution.base, resolution.fraction = rule.base, serialize_fraction(rule.fraction)
+    resolution.is_strict, resolution.has_casting_vote = rule.is_strict, rule.has_casting_vote
+    resolution.article = rule.article
+
+
+def change_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteProcedure) -> None:
+    """Change a resolution's voting procedure, discarding all its counts except advance votes."""
+    check_vote_procedure(unit, meeting, resolution, method)
+    if method is not resolution.method:
+        counts, named = (
+            queries.load_count_records(unit.session, resolution.id),
+            queries.load_named_votes(unit.session, resolution.id),
+        )
+        cast: list[VoteCount | NamedVote] = [*counts, *named.values()]
+        for record in cast:
+            if record.counted_as not in ADVANCE_CHANNELS:
+                unit.delete(record)
+    resolution.method = method
+    if resolution.election_id is not None:
+        unit.get(Election, resolution.election_id).is_secret = method is VoteProcedure.SECRET
+
+
+def check_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteProcedure) -> None:
+    """Raise ``UserError`` if a resolution cannot use a voting procedure.
+
+    Electronic voting must be allowed by the statutes (AG-29), a roll call must be for or against, and a vote with known
+    choices cannot become secret.
+    """
+    statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+    allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
+    if method is VoteProcedure.ELECTRONIC and resolution.method is not method and not allowed:
+        raise VotingNotAllowedError(N_("The statutes do not provide for electronic voting: choose another way."))
+    if method is VoteProcedure.ROLL_CALL and queries.get_current_stage(resolution).tally_keys:
+        raise VoteStateError(
+            N_("A roll call is answered for or against: count the hands or the ballots of each proposal.")
+        )
+    if method is not VoteProcedure.SECRET or resolution.id is None:
+        return
+    if queries.load_named_votes(unit.session, resolution.id):
+        raise VoteStateError(N_("Votes by name are recorded: take them back before the vote becomes secret."))
+    if resolution.method is not method and has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
+        raise VoteStateError(IMPORTED_OPENLY_MESSAGE)
+
+
+def _check_none_voted(existing: Sequence[Resolution]) -> None:
+    if any(record.state not in _RENUMBERABLE_STATES for record in existing):
+        raise VotingStartedError(_VOTING_STARTED_MESSAGE)
+
+
+def _remember_original_text(resolution: Resolution, text: str) -> None:
+    presented = resolution.presented_text or resolution.text
+    resolution.presented_text = "" if presented.split() == text.split() else presented
+
+
+def _renumber(resolutions: Sequence[Resolution]) -> None:
+    """Renumber resolutions, ordinary part first (AG-33). Once voting has begun, number only new ones."""
+    if any(record.state not in _RENUMBERABLE_STATES for record in resolutions):
+        free = max((record.number for record in resolutions), default=0)
+        for record in resolutions:
+            if not record.number:
+                free += 1
+                record.number = free
+        return
+    ordered = sorted(resolutions, key=lambda record: _PARTS.index(record.part))
+    for number, record in enumerate(ordered, start=1):
+        if record.number != number:
+            record.number = number

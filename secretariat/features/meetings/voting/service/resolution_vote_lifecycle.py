@@ -1,0 +1,295 @@
+"""Open votes on resolutions, record recusals and proclaim the results (AG-22 to AG-28)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.voting.queries.live_vote_detail import (
+    build_tie_reason,
+    find_ballot_box_excess,
+    find_excess_votes,
+    find_uncounted_votes,
+    load_vote_detail,
+)
+from secretariat.features.meetings.voting.queries.vote_end_time import compute_vote_end_time
+from secretariat.features.meetings.voting.rows import VoteDetail
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
+from secretariat.features.meetings.voting.rules.evoting.import_context import build_poll_key
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
+from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
+from secretariat.features.meetings.voting.rules.result_snapshots import (
+    GroupTally,
+    QuorumSnapshot,
+    RecusalSnapshot,
+    VoteFigures,
+    compute_turnout_by_channel,
+)
+from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
+from secretariat.features.meetings.voting.service.base_and_state_checks import (
+    InvalidVoteTimeError,
+    VotingServiceBase,
+    build_already_voted_error,
+    build_not_a_voter_error,
+)
+from secretariat.features.meetings.voting.service.slate_vote import apply_slate_result, check_slate
+from secretariat.features.meetings.voting.service.vote_reset import start_next_round
+from secretariat.features.members.models import Party
+
+_OPEN = (ResolutionState.OPEN,)
+_UNDECIDED_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
+
+
+class AnotherVoteOpenError(UserError):
+    """Raised when a vote is opened while another one is in progress."""
+
+
+class NotOnAgendaError(UserError):
+    """Raised when a resolution was not on the agenda that was sent (AG-10)."""
+
+
+class TooManyVotesError(UserError):
+    """Raised when more votes are counted than can be cast."""
+
+
+class VoteCountMismatchError(UserError):
+    """Raised when the counts differ from the votes present and no explanation is given."""
+
+
+class NoCastingVoteError(UserError):
+    """Raised when the statutes give no casting vote (AG-25), or the chair takes no part in the vote."""
+
+
+class UnsettledTieError(UserError):
+    """Raised when a tie must be settled before the result is proclaimed."""
+
+
+class AlreadyRecusedError(UserError):
+    """Raised when a voter is already recused from the vote."""
+
+
+class ResolutionVotingActions(VotingServiceBase):
+    """Open and close the votes on resolutions."""
+
+    def vote_detail(self, resolution_id: int, casting: BallotChoice | None = None) -> VoteDetail:
+        """Load a vote's current state, or its state when proclaimed. ``casting`` previews the chair's choice."""
+        with self._store.read() as unit:
+            resolution = unit.get(Resolution, resolution_id)
+            meeting = unit.get(Meeting, resolution.meeting_id)
+            now, today = self._store.clock.now(), self._today(unit)
+            at = resolution.closed_at or compute_vote_end_time(unit.session, meeting, resolution, now, today)
+            detail = load_vote_detail(unit.session, meeting, resolution, at=at, today=today, casting=casting)
+            return replace(detail, has_ended=resolution.closed_at is None and at < now)
+
+    def open_vote(self, resolution_id: int, at: datetime | None = None) -> None:
+        """Open the vote on a resolution.
+
+        Raises ``UserError`` out of session, without a quorum, during another vote, or for an unannounced resolution
+        (AG-10).
+        """
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.PENDING)
+            unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
+            when = at or unit.now
+            self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
+            for other in queries.load_resolutions(unit.session, meeting.id):
+                if other.state is ResolutionState.OPEN:
+                    raise AnotherVoteOpenError(
+                        N_("The vote on resolution {number} is open: proclaim its result first."), number=other.number
+                    )
+            check_resolution_votable(unit, meeting, resolution)
+            check_no_pending_ruling(unit, meeting.id, build_poll_key(resolution.id, is_election=False))
+            resolution.state, resolution.opened_at = ResolutionState.OPEN, when
+
+    def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
+        """Exclude a voter from one vote and from its majority base (CA-8)."""
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
+            party = unit.get(Party, party_id)
+            unit.label(N_("{name} takes no part in resolution {number}"), name=party.name, number=resolution.number)
+            if party_id not in self._load_attendance(unit, meeting, resolution.part, unit.now).electors:
+                raise build_not_a_voter_error(unit, party_id)
+            if queries.find_recusal(unit.session, resolution_id, party_id) is not None:
+                raise AlreadyRecusedError(N_("{name} takes no part in this vote already."), name=party.name)
+            marked = queries.load_ballot_marks(unit.session, resolution_id=resolution_id)
+            if party_id in queries.load_named_votes(unit.session, resolution_id) or party_id in marked:
+                raise build_already_voted_error(unit, party_id)
+            unit.add(Recusal(resolution_id=resolution_id, party_id=party_id, reason=reason.strip()))
+            unit.touch(resolution)
+
+    def unrecuse(self, resolution_id: int, party_id: int) -> None:
+        """Cancel a voter's recusal from a vote."""
+        with self._store.write("") as unit:
+            _meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
+            party = unit.get(Party, party_id)
+            unit.label(N_("{name} takes part in resolution {number}"), name=party.name, number=resolution.number)
+            recusal = queries.find_recusal(unit.session, resolution_id, party_id)
+            if recusal is None:
+                raise build_not_a_voter_error(unit, party_id)
+            unit.delete(recusal)
+            unit.touch(resolution)
+
+    def proclaim(
+        self,
+        resolution_id: int,
+        at: datetime | None = None,
+        casting: BallotChoice | None = None,
+        explanation: str = "",
+        version: int | None = None,
+    ) -> VoteFigures:
+        """Close a vote and store its result and figures, which are not recomputed afterwards.
+
+        If ``ranking.staying`` names versions, the vote stays open for a new round between them. Raises
+        ``TooManyVotesError``, ``VoteCountMismatchError``, ``NoCastingVoteError``, ``UnsettledTieError`` or
+        ``NoQuorumError``.
+
+        Args:
+            casting: The chair's choice in a tie, if the statutes give a casting vote.
+            explanation: Why the counts differ from the votes present.
+        """
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *_OPEN, version=version)
+            when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
+            since = _get_round_start(resolution)
+            if since is not None and when < since:
+                raise InvalidVoteTimeError(N_("This minute is before the vote was opened: correct it."))
+            moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
+            return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
+
+    def _proclaim(
+        self,
+        unit: WriteUnit,
+        meeting: Meeting,
+        resolution: Resolution,
+        moment: PresenceSnapshot,
+        when: datetime,
+        casting: BallotChoice | None,
+        explanation: str = "",
+    ) -> VoteFigures:
+        resolution_id, since = resolution.id, _get_round_start(resolution)
+        voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
+        counted = queries.load_counts(unit.session, resolution_id)
+        tally = sum((count.tally for count in counted), VoteTally())
+        self._check_counts(unit, meeting, resolution, voters, counted, explanation)
+        rule = queries.load_rule_at(unit.session, resolution, voters, when)
+        if casting is not None and not resolution.has_casting_vote:
+            raise NoCastingVoteError(N_("The statutes give the chair no casting vote: a tie is a rejection."))
+        if casting is not None and not rule.has_casting_vote:
+            raise NoCastingVoteError(
+                N_(
+                    "Whoever chairs takes no part in this vote and has no casting vote: say who chairs now, or the"
+                    " tie is a rejection."
+                )
+            )
+        chair_choice = queries.find_chair_choice(unit.session, meeting.id, resolution_id, when) or casting
+        decision = queries.compute_resolution_decision(
+            unit.session, meeting, resolution, rule, counted, voters, chair_choice
+        )
+        if decision.awaits_casting:
+            message, values = build_tie_reason(decision)
+            raise UnsettledTieError(message, **values)
+        is_cast = decision.is_tie and rule.has_casting_vote
+        figures = copy_fields(
+            VoteFigures,
+            decision,
+            at=when,
+            opened_at=since,
+            ways=compute_turnout_by_channel(voters),
+            votes_present=voters.votes,
+            quorum=build_quorum_snapshot(moment.quorum),
+            tally=tally,
+            by_way=queries.sum_by_channel(counted),
+            rule=rule,
+            score=serialize_fraction(decision.score),
+            casting=chair_choice if is_cast else None,
+            recused=tuple(
+                copy_fields(RecusalSnapshot, row) for row in queries.load_recusal_rows(unit.session, resolution_id)
+            ),
+            explanation=explanation.strip(),
+        )
+        if decision.ranking is not None and decision.ranking.staying:
+            unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
+            start_next_round(unit, resolution, figures)
+            return figures
+        label_with_vote_result(unit, resolution, figures)
+        resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
+        resolution.closed_at, resolution.figures = when, figures.to_json()
+        apply_slate_result(unit, meeting, resolution)
+        return figures
+
+    def _check_counts(
+        self,
+        unit: WriteUnit,
+        meeting: Meeting,
+        resolution: Resolution,
+        voters: Electorate,
+        counted: tuple[GroupTally, ...],
+        explanation: str,
+    ) -> None:
+        has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
+        excess = find_excess_votes(voters, counted, has_colleges)
+        if excess is not None:
+            raise TooManyVotesError(excess[0], **excess[1])
+        if (missing_grades := find_missing_grades(queries.get_current_stage(resolution), counted)) is not None:
+            raise VoteCountMismatchError(missing_grades[0], **missing_grades[1])
+        marks = queries.load_ballot_marks(unit.session, resolution_id=resolution.id).values()
+        missing = find_uncounted_votes(
+            voters.votes, sum(count.tally.total for count in counted)
+        ) or find_ballot_box_excess(
+            sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS),
+            sum(mark.votes for mark in marks if mark.counted_as not in ADVANCE_CHANNELS),
+        )
+        if missing is not None and not explanation.strip():
+            raise VoteCountMismatchError(missing[0], **missing[1])
+
+
+def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
+    """Label the journal entry with a vote's result: text adopted, proposal retained or slate elected."""
+    if resolution.election_id is not None:
+        message = (
+            N_("“{title}”: the list is elected") if figures.is_adopted else N_("“{title}”: the list is not elected")
+        )
+        unit.label(message, title=resolution.title)
+    elif figures.ranking is not None and figures.ranking.retained:
+        is_judged = queries.get_current_stage(resolution).voting_method is VotingMethod.MENTIONS
+        message = N_("Resolution {number}: proposal {letter} retained")
+        message = message if is_judged else N_("Resolution {number}: version {letter} retained")
+        unit.label(message, number=resolution.number, letter=figures.ranking.retained)
+    else:
+        message = N_("Resolution {number} adopted") if figures.is_adopted else N_("Resolution {number} rejected")
+        unit.label(message, number=resolution.number)
+
+
+def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:
+    """Raise ``NotOnAgendaError`` for an unexplained late resolution, ``InvalidSlateError`` for a bad slate."""
+    is_late = resolution.id in queries.find_late_resolution_ids(unit.session, (resolution,))
+    if is_late and meeting.kind in ASSEMBLIES and not resolution.explanation:
+        raise NotOnAgendaError(
+            N_(
+                "Resolution {number} was not on the agenda that was sent, and only what was on it is voted, "
+                "save the dismissal of officers. Write in the resolution why it is put to the vote."
+            ),
+            number=resolution.number,
+        )
+    check_slate(unit, resolution)
+
+
+def _get_round_start(resolution: Resolution) -> datetime | None:
+    """Return when the resolution's current round began."""
+    return next((figures.at for figures in reversed(queries.get_earlier_rounds(resolution))), resolution.opened_at)
+
+
+def build_quorum_snapshot(quorum: QuorumCount) -> QuorumSnapshot:
+    """Copy the current quorum into the form stored with a vote's figures."""
+    return copy_fields(QuorumSnapshot, quorum)

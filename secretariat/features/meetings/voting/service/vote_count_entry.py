@@ -1,0 +1,194 @@
+"""Record the totals, roll-call choices and « has voted » marks of a vote in progress (AG-31)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes
+from secretariat.features.meetings.voting.models import BallotMark, NamedVote, Resolution, VoteCount
+from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.service.base_and_state_checks import (
+    VoteStateError,
+    VotingServiceBase,
+    build_already_voted_error,
+    build_not_a_voter_error,
+)
+
+_OPEN = (ResolutionState.OPEN,)
+_LIVE_CHANNELS = (VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY)
+
+
+class SecretVoteError(UserError):
+    """Raised when a choice would be linked to a voter outside a roll call (AG-31)."""
+
+
+class CountActions(VotingServiceBase):
+    """Record the counts of a vote in progress."""
+
+    def record_counts(self, command: RecordCounts) -> None:
+        """Save the counts of a vote in progress; they can be corrected until the result is proclaimed."""
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN, version=command.version)
+            unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
+            if resolution.method is VoteProcedure.ROLL_CALL:
+                raise VoteStateError(N_("This vote is by roll call: record each choice, or change the way of voting."))
+            if any(count.counted_as in ADVANCE_CHANNELS for count in command.counts):
+                raise VoteStateError(N_("Votes cast in advance come from their result file: import it."))
+            if meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college:
+                weights = queries.load_meeting_college_weights(unit.session, meeting)
+                for count in command.counts:
+                    if count.tally.total and count.college not in weights:
+                        raise VoteStateError(
+                            N_("Votes are counted by college here: say of which college each count is.")
+                        )
+            counts, stage = command.counts, queries.get_current_stage(resolution)
+            for count in counts:
+                stage.check_tally(count.tally)
+            if command.before is not None:
+                current = [
+                    count
+                    for count in queries.load_counts(unit.session, resolution.id)
+                    if count.counted_as not in ADVANCE_CHANNELS
+                ]
+                counts = merge_edited_counts(command.before, counts, current)
+            replace_counts(unit, resolution.id, counts, keep=ADVANCE_CHANNELS)
+            unit.touch(resolution)
+
+    def record_named_votes(self, command: RecordNamedVotes) -> None:
+        """Record or correct roll-call choices; a proxy holder's choice also applies to the givers."""
+        with self._store.write("") as unit:
+            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
+            unit.label(N_("Roll call on resolution {number}"), number=resolution.number)
+            if resolution.method is not VoteProcedure.ROLL_CALL:
+                raise SecretVoteError(
+                    N_("Choices are written beside names in a roll call only: change the way of voting.")
+                )
+            voters = self._load_resolution_voters(unit, meeting, resolution, unit.now)
+            choices: dict[int, BallotChoice] = {}
+            for party_id, choice in command.choices.items():
+                for voter_id in (party_id, *voters.get_proxy_givers(party_id)):
+                    if voter_id == party_id or voter_id not in command.choices:
+                        choices[voter_id] = choice
+                if party_id not in voters.channels and not voters.get_proxy_givers(party_id):
+                    raise build_not_a_voter_error(unit, party_id)
+            named = {voter_id: choice for voter_id, choice in choices.items() if voter_id in voters.channels}
+            for voter_id in named:
+                if voters.channels[voter_id] in ADVANCE_CHANNELS:
+                    raise build_already_voted_error(unit, voter_id)
+            _save_named_votes(unit, resolution.id, voters, named)
+            unit.touch(resolution)
+
+    def mark_voted(self, command: MarkVoted) -> None:
+        """Mark voters and their proxy givers as having voted, without recording their choices.
+
+        Raises ``NotAVoterError`` or ``AlreadyVotedError``.
+        """
+        with self._store.write("") as unit:
+            voters = self._begin_marking(unit, command)
+            marked = set(
+                queries.load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
+            )
+            for party_id in command.party_ids:
+                voter_ids = (party_id, *voters.get_proxy_givers(party_id))
+                casting = [
+                    voter_id
+                    for voter_id in voter_ids
+                    if voters.channels.get(voter_id) in _LIVE_CHANNELS and voter_id not in marked
+                ]
+                if not any(voter_id in voters.channels for voter_id in voter_ids):
+                    raise build_not_a_voter_error(unit, party_id)
+                if not casting:
+                    raise build_already_voted_error(unit, party_id)
+                marked.update(casting)
+                for voter_id in casting:
+                    unit.add(
+                        BallotMark(
+                            resolution_id=command.resolution_id,
+                            round_id=command.round_id,
+                            party_id=voter_id,
+                            votes=voters.electors[voter_id].votes,
+                            counted_as=voters.channels[voter_id],
+                        )
+                    )
+
+    def unmark_voted(self, command: MarkVoted) -> None:
+        """Remove the « has voted » marks of voters and their proxy givers, except for advance votes."""
+        with self._store.write("") as unit:
+            voters = self._begin_marking(unit, command)
+            marked = queries.load_ballot_marks(
+                unit.session, resolution_id=command.resolution_id, round_id=command.round_id
+            )
+            for party_id in command.party_ids:
+                for voter_id in (party_id, *voters.get_proxy_givers(party_id)):
+                    mark = marked.pop(voter_id, None)
+                    if mark is not None and mark.counted_as not in ADVANCE_CHANNELS:
+                        unit.delete(mark)
+
+    def _begin_marking(self, unit: WriteUnit, command: MarkVoted) -> Electorate:
+        """Lock the command's open resolution or round, label the journal entry and return the voters."""
+        if command.resolution_id is not None:
+            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
+            unit.label(N_("Voters marked on resolution {number}"), number=resolution.number)
+            return self._load_resolution_voters(unit, meeting, resolution, unit.now)
+        assert command.round_id is not None
+        meeting, election, round_ = self._lock_open_round(unit, command.round_id)
+        unit.label(N_("Voters marked in round {number} of “{title}”"), number=round_.number, title=election.title)
+        return self._load_round_voters(unit, meeting, round_, unit.now)
+
+
+def replace_counts(
+    unit: WriteUnit, resolution_id: int, counts: Iterable[GroupTally], keep: tuple[VoteChannel, ...]
+) -> None:
+    """Replace a resolution's stored counts, without deleting those of the channels in ``keep``."""
+    former = {(row.college, row.counted_as): row for row in queries.load_count_records(unit.session, resolution_id)}
+    for count in counts:
+        row = former.pop((count.college, count.counted_as), None)
+        row = row or VoteCount(resolution_id=resolution_id, college=count.college, counted_as=count.counted_as)
+        row.set_tally(count.tally)
+        unit.add(row)
+    for row in former.values():
+        if row.counted_as not in keep:
+            unit.delete(row)
+
+
+def _save_named_votes(
+    unit: WriteUnit, resolution_id: int, voters: Electorate, choices: dict[int, BallotChoice]
+) -> None:
+    """Save named votes and recompute the resolution's counts."""
+    existing = queries.load_named_votes(unit.session, resolution_id)
+    for party_id, choice in choices.items():
+        vote = existing.get(party_id) or NamedVote(resolution_id=resolution_id, party_id=party_id, choice=choice)
+        vote.choice = choice
+        vote.votes, vote.counted_as = voters.electors[party_id].votes, voters.channels[party_id]
+        unit.add(vote)
+    recount_named_votes(unit, resolution_id, voters)
+
+
+def recount_named_votes(unit: WriteUnit, resolution_id: int, voters: Electorate) -> None:
+    """Recompute a resolution's counts from its named votes, keeping anonymous advance totals."""
+    resolution = unit.get(Resolution, resolution_id)
+    meeting = unit.get(Meeting, resolution.meeting_id)
+    has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
+    tallies: dict[tuple[str, VoteChannel], VoteTally] = {}
+    for vote in unit.session.scalars(select(NamedVote).where(NamedVote.resolution_id == resolution_id)):
+        elector = voters.electors.get(vote.party_id)
+        key = (elector.college if has_colleges and elector else "", vote.counted_as)
+        tallies[key] = tallies.get(key, VoteTally()).with_added_votes(vote.choice, vote.votes)
+    marked = {mark.counted_as for mark in queries.load_ballot_marks(unit.session, resolution_id=resolution_id).values()}
+    named = {way for _college, way in tallies}
+    # Not derivable from named votes.
+    keep = tuple(way for way in ADVANCE_CHANNELS if way in marked or way not in named)
+    counts = (GroupTally(college=college, counted_as=way, tally=tally) for (college, way), tally in tallies.items())
+    replace_counts(unit, resolution_id, (count for count in counts if count.counted_as not in keep), keep=keep)

@@ -1,0 +1,176 @@
+"""Load the times of a meeting's votes, and block any undo or redo that would invalidate a result."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from typing import Any, NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.change_journal import RowChange, from_journal_value
+from secretariat.db.column_types import UtcDateTime
+from secretariat.db.model_base import Base
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings.live_meeting.models import (
+    AttendeeMovement,
+    LiveMeeting,
+    LiveMeetingPause,
+    OfficerHandover,
+)
+from secretariat.features.meetings.live_meeting.rows import VotingProgress
+from secretariat.features.meetings.models import MeetingMinutes, Roll, RollLine
+from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
+from secretariat.features.meetings.voting.queries import get_earlier_rounds, load_advance_voter_ids
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
+
+_DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+_PROCEEDINGS_TABLES = {
+    kind.__tablename__
+    for kind in (AttendeeMovement, OfficerHandover, Proxy, ProxyAssignment, LiveMeeting, LiveMeetingPause)
+}
+
+
+class LaterVoteConflictError(UserError):
+    """Raised when an undo or redo conflicts with a later vote."""
+
+
+class _VoteTimes(NamedTuple):
+    table: str
+    id: int
+    opened_at: datetime
+    decided_at: datetime | None
+    is_open: bool
+
+
+def load_voting_progress(session: Session, meeting_id: int) -> VotingProgress:
+    """Load when a meeting's last vote opened and was decided, whether one is open, and advance voters."""
+    votes = _load_opened_votes(session, meeting_id)
+    return VotingProgress(
+        opened_at=max((vote.opened_at for vote in votes), default=None),
+        decided_at=max((vote.decided_at for vote in votes if vote.decided_at is not None), default=None),
+        is_open=any(vote.is_open for vote in votes),
+        in_advance=partial(load_advance_voter_ids, session, meeting_id),
+    )
+
+
+def load_vote_decision_times(session: Session, meeting_id: int) -> list[datetime]:
+    """Load the times at which a meeting's votes were decided, in order."""
+    return sorted(vote.decided_at for vote in _load_opened_votes(session, meeting_id) if vote.decided_at is not None)
+
+
+def check_replay_preserves_votes(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Raise ``LaterVoteConflictError`` if an undo or redo would alter the basis of a decided vote.
+
+    Attendance, proxies and times must stay as they were at each vote. A result can be undone only until another vote
+    opens. Corrections made from the minutes are exempt, as they include the updated figures.
+    """
+    if any(change.table == MeetingMinutes.__tablename__ for change in changes):
+        return
+    for change in changes:
+        if change.operation == "block":
+            continue
+        values = {**(change.before or {}), **(change.after or {})}
+        if change.table == RollLine.__tablename__ and change.operation == "update":
+            _check_roll_change(unit.session, change)
+        elif change.table in _PROCEEDINGS_TABLES:
+            _check_proceedings_change(unit.session, change, values)
+        elif change.table in (Resolution.__tablename__, ElectionRound.__tablename__) and "state" in values:
+            _check_vote_state_change(unit.session, change, values)
+
+
+def _check_proceedings_change(session: Session, change: RowChange, values: Mapping[str, Any]) -> None:
+    """Reject a change that adds or removes a time earlier than the last decided vote."""
+    columns = Base.metadata.tables[change.table].c
+    if change.table == ProxyAssignment.__tablename__:
+        query = select(Proxy.meeting_id).where(Proxy.id == values.get("proxy_id"))
+    else:
+        query = select(columns.meeting_id).where(columns.id == change.first_id)
+    meeting_id = values.get("meeting_id") or session.scalar(query)
+    decided_at = None if meeting_id is None else load_voting_progress(session, int(meeting_id)).decided_at
+    timestamps = [
+        from_journal_value(column, value)
+        for column in columns
+        if isinstance(column.type, UtcDateTime) and column.name != "closed_at"
+        for side in (change.before, change.after)
+        if (value := (side or {}).get(column.name)) is not None
+    ]
+    if (change.before or {}).get("chair_id") and (change.after or {}).get("chair_id"):
+        # A corrected chair applies from the opening, or from the handover.
+        since = columns.opened_at if change.table == LiveMeeting.__tablename__ else columns.at
+        timestamps += filter(None, [session.scalar(select(since).where(columns.id == change.first_id))])
+    if decided_at is not None and any(timestamp < decided_at for timestamp in timestamps):
+        raise LaterVoteConflictError(
+            N_(
+                "A vote was decided since and its figures stay:"
+                " record what changed from now on, or undo the vote first."
+            )
+        )
+
+
+def _check_roll_change(session: Session, change: RowChange) -> None:
+    """Reject a change to a roll on which a vote was decided."""
+    query = select(Roll.meeting_id).join(RollLine, RollLine.roll_id == Roll.id).where(RollLine.id == change.first_id)
+    meeting_id = session.scalar(query)
+    if meeting_id is not None and load_voting_progress(session, meeting_id).decided_at is not None:
+        raise LaterVoteConflictError(N_("A vote was decided on this roll: it no longer changes."))
+
+
+def _check_vote_state_change(session: Session, change: RowChange, values: Mapping[str, Any]) -> None:
+    """Reject replaying a vote's opening or result if another vote is open or was opened later."""
+    columns = Base.metadata.tables[change.table].c
+    row = session.execute(select(*columns).where(columns.id == change.first_id)).mappings().first()
+    opened_at = from_journal_value(columns["opened_at"], values.get("opened_at")) or (row["opened_at"] if row else None)
+    if opened_at is None:
+        return
+    if change.table == Resolution.__tablename__:
+        meeting_id = values.get("meeting_id") or (row["meeting_id"] if row else None)
+    else:
+        election_id = values.get("election_id") or (row["election_id"] if row else None)
+        meeting_id = session.scalar(select(Election.meeting_id).where(Election.id == election_id))
+    others = [
+        vote
+        for vote in _load_opened_votes(session, int(meeting_id or 0))
+        if (vote.table, vote.id) != (change.table, change.first_id)
+    ]
+    if any(vote.is_open or vote.opened_at > opened_at for vote in others):
+        raise LaterVoteConflictError(N_("Another vote was opened since: undo that one first, or let the result stand."))
+
+
+def _load_opened_votes(session: Session, meeting_id: int) -> list[_VoteTimes]:
+    """Load the times of every resolution and election round opened at a meeting."""
+    resolutions = select(Resolution).where(Resolution.meeting_id == meeting_id)
+    rounds = (
+        select(ElectionRound.id, ElectionRound.opened_at, ElectionRound.closed_at, ElectionRound.state)
+        .join(Election, Election.id == ElectionRound.election_id)
+        .where(Election.meeting_id == meeting_id)
+    )
+    votes = [
+        _VoteTimes(
+            table=Resolution.__tablename__,
+            id=row.id,
+            opened_at=row.opened_at,
+            decided_at=row.closed_at
+            if row.state in _DECIDED
+            else max((e.at for e in get_earlier_rounds(row)), default=None),
+            is_open=row.state is ResolutionState.OPEN,
+        )
+        for row in session.scalars(resolutions)
+        if row.opened_at is not None
+    ]
+    votes += [
+        _VoteTimes(
+            table=ElectionRound.__tablename__,
+            id=row.id,
+            opened_at=row.opened_at,
+            decided_at=row.closed_at,
+            is_open=row.state is RoundState.OPEN,
+        )
+        for row in session.execute(rounds)
+    ]
+    return votes

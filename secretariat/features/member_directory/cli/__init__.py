@@ -1,0 +1,1 @@
+"""Define the member commands of the command line."""

@@ -1,0 +1,151 @@
+"""Define the member commands: members list, lists, import, export."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.errors import UserError
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_number
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.member_directory.cli.lists_and_filters import list_saved_lists, parse_member_filter
+from secretariat.features.member_directory.member_display_status import STATUS_LABELS, MemberStatus
+from secretariat.features.members.rules.errors import NoNameColumnError
+
+
+class ColumnMappingOptionError(UserError):
+    """Raised when ``--map`` is needed, or is not of the form HEADER=field."""
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``members`` subcommands."""
+    members = add_command_group(commands, "members", _("list, import, export members"))
+    list_parser = add_command(members, "list", list_members, _("the members, as the screen shows them"), has_json=True)
+    list_parser.add_argument("--search", default="", metavar="TEXT")
+    list_parser.add_argument("--former", action="store_true", help=_("the former members instead"))
+    list_parser.add_argument("--list", default="", metavar=_("NAME"), dest="saved", help=_("those of a saved list"))
+    where_help = _("those who answer a criterion: “departement is 42”, “headcount at_least 50”")
+    list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
+    list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
+    add_command(members, "lists", list_saved_lists, _("the saved lists, and how many answer each"), has_json=True)
+
+    import_parser = add_command(
+        members, "import", import_members, _("read a list: CSV, XLSX, ODS, XLS, vCard"), has_json=True
+    )
+    import_parser.add_argument("source", metavar="SOURCE")
+    import_parser.add_argument("--dry-run", action="store_true", help=_("only say what would change"))
+    import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
+    dues_help = _("record what the list says was paid")
+    import_parser.add_argument("--dues", action="store_true", default=None, help=dues_help)
+    import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
+    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the sheet to read, instead of the first"))
+
+    export_parser = add_command(members, "export", export_members, _("write the members: .csv, .xlsx, .ods or .vcf"))
+    export_parser.add_argument("target", metavar="TARGET")
+    export_parser.add_argument("--search", default="", metavar="TEXT")
+
+
+def list_members(context: CommandContext, arguments: Any) -> None:
+    """Print the members that match the filters, or suggest similar names if there are none."""
+    predicate = parse_member_filter(context.app, arguments) or (lambda row: row.has_left is arguments.former)
+    filtered_rows = [row for row in context.app.overview.rows() if predicate(row)]
+    rows = [row for row in filtered_rows if matches_search_key(arguments.search, row.search_key)]
+    if arguments.json:
+        echo_json_rows(
+            rows,
+            "number name status=state standing up_to_date=is_up_to_date category college city department=departement "
+            "headcount representative email balance joined_on",
+        )
+        return
+    currency = context.app.association.detail().currency
+    echo_table(
+        (_("No."), _("Name"), _("City"), _("Headcount"), _("Status"), _("Balance")),
+        [
+            (
+                row.number,
+                row.name,
+                row.city,
+                "" if row.headcount is None else format_number(row.headcount),
+                _(STATUS_LABELS[MemberStatus(row.status)]),
+                format_money(row.balance, currency) if row.balance else "",
+            )
+            for row in rows
+        ],
+    )
+    echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
+    if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
+        echo(_("No exact result; nearby names: {names}", names=", ".join(similar_names)))
+
+
+def import_members(context: CommandContext, arguments: Any) -> None:
+    """Import members from a spreadsheet or vCard file and print a report of the changes."""
+    overrides = {}
+    for pair in arguments.mapping:
+        header, separator, field = pair.partition("=")
+        if not separator or not header or not field:
+            raise ColumnMappingOptionError(
+                N_("“{pair}” is not of the form HEADER=field, for example “Raison sociale=name”."), pair=pair
+            )
+        overrides[header] = field
+    try:
+        report = context.app.imports.import_file(
+            Path(arguments.source),
+            overrides,
+            arguments.dry_run,
+            ConsoleProgress(),
+            sheet=arguments.sheet,
+            records_dues=arguments.dues,
+            takes_doubtful=arguments.doubtful,
+        )
+    except NoNameColumnError as error:
+        raise ColumnMappingOptionError(
+            N_("{refusal} Write for example --map HEADER=name, or --map 1=name for the first column."), refusal=error
+        ) from error
+    if arguments.json:
+        echo_json({name: getattr(report, name) for name in IMPORT_COUNT_LABELS} | {"dry_run": arguments.dry_run})
+    else:
+        echo_table(
+            (_("Import"), ""),
+            [(_(label), format_number(getattr(report, name))) for name, label in IMPORT_COUNT_LABELS.items()],
+        )
+        for line in report.lines:
+            if not line.is_new and line.changes:
+                echo(_("Line {line}: {reason}", line=line.line, reason=" · ".join((line.name, *line.changes))))
+    for problem in report.problems():
+        echo_error(problem)
+    if not arguments.doubtful and any(line.needs_choice for line in (report.lines if report.doubtful else ())):
+        echo_error(
+            _("Possible duplicates are left out: decide of them in the window, or add --doubtful to create them.")
+        )
+    if report.question and not arguments.dues:
+        echo_error(_("{question} Add --dues.", question=report.question))
+    if arguments.dry_run and not arguments.json:
+        echo(_("Nothing was written: this was a trial."))
+
+
+IMPORT_COUNT_LABELS = {
+    "new": N_("New"),
+    "changed": N_("Changed"),
+    "unchanged": N_("Unchanged"),
+    "doubtful": N_("Possible duplicates"),
+    "refused": N_("Refused"),
+    "warnings": N_("Warnings"),
+}
+
+
+def export_members(context: CommandContext, arguments: Any) -> None:
+    """Export members to a CSV, XLSX, ODS or vCard file."""
+    target = check_document_path(arguments.target)
+    result = context.app.overview.export_members(target, search=arguments.search, progress=ConsoleProgress())
+    echo(ngettext("{count} member written: {file}", "{count} members written: {file}", result.count, file=target))
+    for note in result.notes:
+        echo_error(note)

@@ -1,0 +1,315 @@
+"""Load members joined with their dues in a constant number of queries, fast enough for 100,000 members."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+from functools import cache, lru_cache
+from typing import Any
+
+from sqlalchemy import null, select, union_all
+from sqlalchemy.orm import Session
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
+from secretariat.features.member_directory.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts
+from secretariat.features.members.models import (
+    Category,
+    College,
+    CompetenceDomain,
+    Contact,
+    ContactRole,
+    Headcount,
+    Membership,
+    Party,
+    PartyDomain,
+    PartyMerge,
+    PartyName,
+)
+from secretariat.features.members.queries import select_current_memberships, select_joined_members
+from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.extra_fields import format_extra_value
+
+_FETCH_SIZE = 1_000
+
+
+def load_member_rows(session: Session, on: date, *, archived: bool = False) -> tuple[MemberRow, ...]:
+    """Load the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
+    with pause_gc():
+        return tuple(_build_member_rows(session, on, archived))
+
+
+def load_joining_details(session: Session, party_ids: Iterable[int]) -> dict[int, tuple[date | None, str]]:
+    """Return the (joining date, category name) of the given members, by party id."""
+    query = select_current_memberships(Membership.party_id, Membership.joined_on, Category.name).join(Category)
+    details = {party_id: (joined_on, category) for party_id, joined_on, category in session.execute(query)}
+    return {party_id: details[party_id] for party_id in party_ids}
+
+
+def _build_member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
+    categories = dict(session.execute(select(Category.id, Category.name)).all())
+    colleges = dict(session.execute(select(College.id, College.name)).all())
+    counts = load_latest_headcounts(session, on)
+    representative_names = load_representative_names(session, on)
+    search_texts, extras = _load_extra_search_data(session, on)
+    mailboxes = MemberEmailResolver(session, on)
+    tags = load_party_domains(session)
+    dues_statuses = load_dues_statuses(session, on)
+    folded = cache(normalize)
+    town = cache(lambda city: town_key(normalize(city)))
+    status = cache(compute_member_status)
+    # share repeated towns, dates and codes to save memory
+    intern = lru_cache(_FETCH_SIZE * 8, typed=True)(lambda value: value)
+    # Plain columns: mapped attributes would double the time of this statement.
+    party, membership = Party.__table__.c, Membership.__table__.c
+    status_labels = {status: normalize(_(label)) for status, label in STATUS_LABELS.items()}
+    query = (
+        select_current_memberships(
+            party.id,
+            party.version,
+            party.kind,
+            party.name,
+            party.folded_name,
+            party.sort_key,
+            party.short_name,
+            party.legal_form,
+            party.city,
+            party.postcode,
+            party.departement,
+            party.siret,
+            party.ridet,
+            party.email,
+            party.phone,
+            party.mobile,
+            party.channel,
+            membership.id,
+            membership.number,
+            membership.state,
+            membership.category_id,
+            membership.college_id,
+            membership.joined_on,
+            membership.left_on,
+            *(party[name] for name in OTHER_FIELDS),
+        )
+        .join(Party.__table__, party.id == membership.party_id)
+        .where(party.is_archived.is_(archived))
+        .order_by(party.sort_key, party.id)
+    )
+    rows: list[MemberRow] = []
+    no_representative = ("", "")
+    no_extra: dict[str, Any] = {}
+    no_tags: tuple[tuple[str, ...], str] = ((), "")
+    for (
+        id_,
+        version,
+        kind,
+        name,
+        folded_name,
+        sort_key,
+        short_name,
+        legal_form,
+        city,
+        postcode,
+        departement,
+        siret,
+        ridet,
+        email,
+        phone,
+        mobile,
+        channel,
+        membership_id,
+        number,
+        state,
+        category_id,
+        college_id,
+        joined_on,
+        left_on,
+        *others,
+    ) in session.execute(query).yield_per(_FETCH_SIZE):  # fetching all rows at once would fragment memory
+        result = dues_statuses[id_]
+        member_status = status(state, result.standing)
+        representative, folded_representative = representative_names.pop(id_, no_representative)
+        contact_email = (mailboxes.get_person_email if kind is PartyKind.PERSON else mailboxes.get_organisation_email)(
+            id_, email
+        )
+        mails = email if contact_email == email else f"{email}\n{contact_email}"
+        domains, folded_domains = tags.get(id_, no_tags)
+        category = categories[category_id]
+        college = colleges[college_id] if college_id is not None else ""
+        headcount = counts.get(id_)
+        # Equivalent to search_key(), but faster because most texts are already normalized.
+        key = name_key_from_normalized(
+            f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
+            f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
+            f"{siret}\n{ridet}\n{mails.lower()}\n{_format_searchable_phone(phone)}\n{_format_searchable_phone(mobile)}\n{folded_domains}\n"
+            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}"
+        )
+        rows.append(
+            MemberRow(
+                id=id_,
+                version=version,
+                membership_id=membership_id,
+                number=number,
+                kind=kind,
+                name=name,
+                sort_key=sort_key,
+                short_name=short_name,
+                legal_form=intern(legal_form),
+                representative=representative,
+                city=intern(city),
+                postcode=intern(postcode),
+                departement=intern(departement),
+                headcount=headcount,
+                state=state,
+                standing=result.standing,
+                status=member_status,
+                called=result.called,
+                paid=result.paid,
+                balance=result.balance,
+                category_id=category_id,
+                category=category,
+                college_id=college_id,
+                college=college,
+                siret=siret,
+                ridet=ridet,
+                email=contact_email,
+                phone=phone,
+                domains=domains,
+                joined_on=intern(joined_on),
+                left_on=left_on,
+                channel=channel,
+                others=tuple(map(intern, others)),
+                extra=extras.get(id_, no_extra),
+                search_key=key,
+            )
+        )
+    return rows
+
+
+def load_latest_headcounts(session: Session, on: date, party_ids: Sequence[int] | None = None) -> dict[int, int]:
+    """Return the latest headcount on or before a date, by party id."""
+    table = Headcount.__table__.c
+    query = (
+        select(table.party_id, table["count"]).where(table.counted_on <= on).order_by(table.party_id, table.counted_on)
+    )
+    if party_ids is not None:
+        query = query.where(table.party_id.in_(party_ids))
+    return dict(session.execute(query).all())
+
+
+def load_representative_names(session: Session, on: date) -> dict[int, tuple[str, str]]:
+    """Return the (name, normalized name) of each organisation's representative on a date."""
+    contact, role, person = Contact.__table__.c, ContactRole.__table__.c, Party.__table__.c
+    query = (
+        select(contact.organisation_id, person.name, person.folded_name)
+        .join(ContactRole.__table__, role.contact_id == contact.id)
+        .join(Party.__table__, person.id == contact.person_id)
+        .where(
+            role.role == ContactRoleKind.REPRESENTATIVE,
+            role.since.is_(None) | (role.since <= on),
+            role.until.is_(None) | (role.until >= on),
+        )
+        .order_by(role.id)
+    )
+    return {id_: (name, folded) for id_, name, folded in session.execute(query).yield_per(_FETCH_SIZE)}
+
+
+def load_party_domains(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
+    """Return, by party id, the sorted names of its competence domains and their normalized search text."""
+    names = {
+        id_: (name, folded)
+        for id_, name, folded in session.execute(
+            select(CompetenceDomain.id, CompetenceDomain.name, CompetenceDomain.folded_name)
+        )
+    }
+    rank = {id_: position for position, id_ in enumerate(sorted(names, key=lambda id_: names[id_][1]))}
+    domain_ids: dict[int, list[int]] = defaultdict(list)
+    tag = PartyDomain.__table__.c
+    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).yield_per(_FETCH_SIZE):
+        domain_ids[party_id].append(domain_id)
+
+    @cache
+    def get_names(ids: tuple[int, ...]) -> tuple[tuple[str, ...], str]:
+        return tuple(names[id_][0] for id_ in ids), " ".join(names[id_][1] for id_ in ids)
+
+    return {party_id: get_names(tuple(sorted(ids, key=rank.__getitem__))) for party_id, ids in domain_ids.items()}
+
+
+def load_member_counts(session: Session, on: date) -> MembershipCounts:
+    """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
+    rows = session.execute(select_joined_members(on, Party.id, Party.departement, Membership.state)).all()
+    active = [(id_, departement) for id_, departement, state in rows if state is State.ACTIVE]
+    headcounts = load_latest_headcounts(session, on)
+    dues_statuses = load_dues_statuses(session, on)
+    status_counts = Counter(dues_statuses[id_].standing for id_, _departement in active)
+    return MembershipCounts(
+        members=len(active),
+        jobs_represented=sum(headcounts.get(id_, 0) for id_, _departement in active),
+        counted=sum(id_ in headcounts for id_, _departement in active),
+        up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
+        late=status_counts[DuesStatus.LATE],
+        candidates=sum(state is State.CANDIDATE for _id, _departement, state in rows),
+        standings=dict(status_counts),
+        departements=_count_by_departement(active, headcounts),
+    )
+
+
+def _count_by_departement(
+    active: Iterable[tuple[int, str]], headcounts: dict[int, int]
+) -> tuple[DepartementCount, ...]:
+    members: Counter[str] = Counter()
+    jobs: Counter[str] = Counter()
+    for id_, departement in active:
+        if departement:
+            members[departement] += 1
+            jobs[departement] += headcounts.get(id_, 0)
+    return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))
+
+
+def _load_extra_search_data(session: Session, on: date) -> tuple[dict[int, str], dict[int, dict[str, Any]]]:
+    """Return (extra search text, custom field values), each by party id.
+
+    The text covers data that no column shows: contacts, notes, former names and numbers, and custom fields.
+    """
+    contact, person = Contact.__table__.c, Party.__table__.c
+    contacts_query = (
+        select(
+            contact.organisation_id,
+            person.folded_name,
+            person.email,
+            person.phone,
+            person.mobile,
+            contact.email,
+            contact.phone,
+        )
+        .join(Party.__table__, person.id == contact.person_id)
+        .where(contact.until.is_(None) | (contact.until >= on))
+    )
+    texts: dict[int, str] = {}
+    extras: dict[int, dict[str, Any]] = {}
+    for id_, name, email, phone, mobile, work_email, work_phone in session.execute(contacts_query).yield_per(
+        _FETCH_SIZE
+    ):
+        contact_details = {email.lower(): None, work_email.lower(): None} | {
+            _format_searchable_phone(number): None for number in (phone, mobile, work_phone) if number
+        }
+        texts[id_] = "\n".join((texts.get(id_, ""), name, *contact_details))
+    noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
+    names = select(PartyName.party_id, PartyName.name, null())
+    numbers = select(PartyMerge.kept_id, Membership.number, null()).where(Membership.party_id == PartyMerge.absorbed_id)
+    for id_, text, extra in session.execute(union_all(noted, names, numbers)).yield_per(_FETCH_SIZE):
+        texts[id_] = f"{texts.get(id_, '')}\n{search_key(text, *map(format_extra_value, (extra or {}).values()))}"
+        if extra:
+            extras[id_] = extra
+    return texts, extras
+
+
+def _format_searchable_phone(phone: str) -> str:
+    """Add the national form of a French number, so that 0549000000 finds +33549000000."""
+    return f"{phone}\n0{phone[3:]}" if phone.startswith("+33") else phone

@@ -1,0 +1,259 @@
+"""Define the rows for the members tab and exports: a member joined with its dues, events and meetings."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import KW_ONLY, dataclass
+from datetime import date, datetime, time
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.routes import Route
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
+from secretariat.features.mail.rows import MessageRow
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.member_directory.member_display_status import MemberStatus
+from secretariat.features.members.rows import ContactRow, MemberDetail
+from secretariat.features.members.rules import ENDED, Channel, PartyKind, State
+from secretariat.features.members.rules.field_definitions_and_defaults import (
+    PARTY_FACTS,
+    RECORD_ONLY,
+    list_fields_tagged,
+)
+from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow, TaskRow
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberRow:
+    """Hold one member as of a date. ``id`` and ``version`` are those of the party.
+
+    ``search_key`` covers all list columns, the notes and the contacts. ``sort_key`` is the name without legal form.
+    ``email`` is the address used for mail, possibly a contact's. ``called``, ``paid`` and ``balance`` come from the
+    dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
+    """
+
+    id: int
+    version: int
+    membership_id: int
+    number: str
+    kind: PartyKind
+    name: str
+    sort_key: str
+    short_name: str
+    legal_form: str
+    representative: str
+    city: str
+    postcode: str
+    departement: str
+    headcount: int | None
+    state: State
+    standing: DuesStatus
+    status: MemberStatus
+    called: Decimal
+    paid: Decimal
+    balance: Decimal
+    category_id: int
+    category: str
+    college_id: int | None
+    college: str
+    siret: str
+    ridet: str
+    email: str
+    phone: str
+    domains: tuple[str, ...]
+    joined_on: date | None
+    left_on: date | None
+    channel: Channel
+    others: tuple[Any, ...]
+    extra: Mapping[str, Any]
+    search_key: str
+
+    @property
+    def has_left(self) -> bool:
+        """Return whether this is a former member, which lists show only on request."""
+        return self.state in ENDED
+
+    @property
+    def owes_other_years(self) -> bool:
+        """Return whether the balance exceeds the unpaid part of the current year's dues."""
+        return self.balance > self.called - self.paid
+
+    @property
+    def is_undated(self) -> bool:
+        """Return whether the member is an organisation with an unknown founding date."""
+        return self.kind is PartyKind.ORGANISATION and not self.others[OTHER_FIELDS.index("founded_on")]
+
+    @property
+    def is_up_to_date(self) -> bool:
+        """Return whether the member is active and has no overdue dues."""
+        return self.state is State.ACTIVE and self.standing.is_up_to_date
+
+
+# Party fields that have no attribute of their own in MemberRow.
+OTHER_FIELDS = tuple(
+    name for name in PARTY_FACTS if name not in (*MemberRow.__dataclass_fields__, *list_fields_tagged(RECORD_ONLY))
+)
+
+
+class GatheringKind(enum.StrEnum):
+    EVENT = "event"
+    MEETING = "meeting"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendedRow:
+    """Hold a member's participation in an event or a meeting; ``presence`` is a translated label."""
+
+    occasion: GatheringKind
+    id: int
+    title: str
+    held_on: date
+    person: str
+    presence: str
+    registered_at: datetime | None = None
+    arrived_at: datetime | None = None
+    has_minutes: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberHistoryEntry:
+    """Hold one action of a member's history and its changes (« Ville : Niort → Poitiers »)."""
+
+    entry_id: int
+    at: datetime
+    actor: str
+    label: str
+    details: tuple[str, ...]
+    is_creation: bool = False
+    is_merge: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberOverview:
+    """Hold everything that the inspector shows of one member."""
+
+    detail: MemberDetail
+    dues_status: DuesStatusResult
+    status: MemberStatus | None
+    headcount: int | None
+    headcount_on: date | None
+    dues: tuple[DueRow, ...]
+    attended: tuple[AttendedRow, ...]
+    messages: tuple[MessageRow, ...]
+    history: tuple[MemberHistoryEntry, ...]
+
+
+class MemberTimelineTopic(TextChoices):
+    """Classify the lines of a member's journal."""
+
+    EXCHANGES = "exchanges", N_("Exchanges")
+    MONEY = "money", N_("Money")
+    GATHERINGS = "gatherings", N_("Gatherings")
+    FILES = "files", N_("Files")
+
+
+RECORD_NOTES_KEY = "record"
+"""Key of the undated journal line that shows the record's own notes, which come from imports."""
+
+
+@dataclass(frozen=True, slots=True)
+class MemberTimelineEntry:
+    """Hold one item of a member's journal. ``key`` is stable across loads and ``hour`` is local time.
+
+    A line without a topic appears only in the unfiltered journal. ``text`` is the full text; the fields after it are
+    the objects that the line opens. For an e-mail, the first of ``files`` is the message.
+    """
+
+    key: str
+    topic: MemberTimelineTopic | None
+    icon: str
+    tone: str
+    title: str
+    detail: str
+    on: date | None = None
+    hour: time | None = None
+    _: KW_ONLY
+    text: str = ""
+    route: Route | None = None
+    note: PartyNoteRow | None = None
+    files: tuple[PartyFileRow, ...] = ()
+    task: TaskRow | None = None
+    message: MessageRow | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PhoneSuggestion:
+    """Hold a number (E.164) from a contact's e-mail signature that the record lacks."""
+
+    contact: ContactRow
+    number: str
+    is_mobile: bool
+
+    @property
+    def replaced_number(self) -> str:
+        """Return the contact's number that the suggestion would replace, if any."""
+        return self.contact.mobile if self.is_mobile else self.contact.phone
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FullMemberRecord:
+    """Hold a member's overview, open tasks and journal (newest line first)."""
+
+    overview: MemberOverview
+    tasks: tuple[TaskRow, ...]
+    journal: tuple[MemberTimelineEntry, ...]
+    new_phone: PhoneSuggestion | None
+
+    @property
+    def pinned_line(self) -> MemberTimelineEntry | None:
+        """Return the latest pinned note, else the record's own notes, else None."""
+        lines = (line for line in self.journal if line.key == RECORD_NOTES_KEY or (line.note and line.note.is_pinned))
+        return next(lines, None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepartementCount:
+    """Hold the numbers of active members and of their jobs in a département or province."""
+
+    code: str
+    members: int
+    jobs: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MembershipCounts:
+    """Hold the key figures on a date. ``members`` are active; ``counted`` of them have a known headcount.
+
+    ``standings`` counts active members by dues status. ``departements`` omits members without one.
+    """
+
+    members: int
+    jobs_represented: int
+    counted: int
+    up_to_date: int
+    late: int
+    candidates: int
+    standings: Mapping[DuesStatus, int]
+    departements: tuple[DepartementCount, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyResolution:
+    """Hold a general assembly's resolution and the assembly's date."""
+
+    id: int
+    number: int
+    title: str
+    state: ResolutionState
+    held_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyVotes:
+    """Hold the resolutions that may adopt a scale, newest meeting first, and the next assembly's date."""
+
+    resolutions: tuple[AssemblyResolution, ...] = ()
+    next_on: date | None = None

@@ -1,0 +1,131 @@
+"""Provide the dialog that prints members' address labels."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, BinaryIO
+
+from secretariat.application import Application
+from secretariat.core.i18n import N_, ngettext
+from secretariat.core.postal_addresses import (
+    PostalAddress,
+    find_address_error,
+    format_address_lines,
+    get_address_country,
+)
+from secretariat.core.progress import Progress
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
+from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members.rules import AddressKind, ContactRoleKind
+from secretariat.features.members.ui.shared.label_printing_dialog_base import (
+    MAX_PREVIEW_CELLS,
+    LabelPlacement,
+    LabelSheetDialog,
+)
+from secretariat.ui.actions import act
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page import MembersPage
+
+_DEFAULT_LABEL_SHEET = "L7160"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddressLabelsDraft:
+    """Hold the labels to print and the names of the members without a usable address."""
+
+    labels: tuple[AddressLabel, ...]
+    missing: tuple[str, ...]
+    author: str
+    is_demonstration: bool
+
+
+class AddressLabelsDialog(LabelSheetDialog):
+    """Print address labels and list the members that have no usable address."""
+
+    file_name = N_("Labels {date}")
+
+    def __init__(self, page: MembersPage, rows: Sequence[MemberRow]) -> None:
+        title = ngettext("Address label of {count} member", "Address labels of {count} members", len(rows))
+        super().__init__(page, page.context, title=title, default_format=_DEFAULT_LABEL_SHEET, is_cards=False)
+        self._page, self._rows = page, tuple(rows)
+        self.draft: AddressLabelsDraft | None = None
+
+    def load(self) -> None:
+        """Load the members' address labels in the background."""
+        app, ids = self._page.app, [row.id for row in self._rows]
+        act(self.context, lambda progress: load_address_labels(app, ids, progress), on_done=self._on_loaded, owner=self)
+
+    def _on_loaded(self, draft: AddressLabelsDraft) -> None:
+        self.draft = draft
+        missing = ngettext(
+            "{count} member without a usable address: {names}",
+            "{count} members without a usable address: {names}",
+            len(draft.missing),
+            names=", ".join(draft.missing),
+        )
+        self.set_ready(
+            len(draft.labels), today=self._page.setting.today.isoformat(), missing=draft.missing, left_out=missing
+        )
+
+    def write_sheets(
+        self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
+    ) -> int:
+        """Write the address labels as a PDF, only the first ones for a preview."""
+        assert self.draft is not None
+        labels = self.draft.labels[:MAX_PREVIEW_CELLS] if is_preview else self.draft.labels
+        return write_labels(
+            target,
+            labels,
+            author=self.draft.author,
+            sheet=placement.sheet,
+            start_cell=placement.start_cell,
+            offset_mm=placement.offset_mm,
+            outlines=placement.outlines,
+            is_demonstration=self.draft.is_demonstration,
+            progress=progress,
+        )
+
+
+def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> AddressLabelsDraft:
+    """Load the address labels of the members. Do not call from the GUI thread."""
+    association = app.association.detail()
+    home = get_address_country(association.address)
+    labels, missing = [], []
+    for done, party_id in enumerate(party_ids, start=1):
+        detail = app.members.member(party_id)
+        address = build_member_postal_address(detail)
+        if find_address_error(address) is None:
+            labels.append(AddressLabel(lines=format_address_lines(address, home)))
+        else:
+            missing.append(detail.name)
+        progress.update(done, len(party_ids))
+    return AddressLabelsDraft(
+        labels=tuple(labels),
+        missing=tuple(missing),
+        author=association.name,
+        is_demonstration=association.is_demonstration,
+    )
+
+
+def build_member_postal_address(detail: MemberDetail) -> PostalAddress:
+    """Return a member's postal address, or else the main address.
+
+    The attention line defaults to the member's representative.
+    """
+    person = next((contact.name for contact in detail.contacts if ContactRoleKind.REPRESENTATIVE in contact.roles), "")
+    postal = next((candidate for candidate in detail.addresses if candidate.kind is AddressKind.POSTAL), None)
+    address = postal or detail
+    return PostalAddress(
+        name=address.name or detail.name,
+        attention=(postal.attention if postal else "") or person,
+        building=address.building,
+        street=address.street,
+        locality=address.locality,
+        postcode=address.postcode,
+        city=address.city,
+        country=address.country,
+    )

@@ -1,0 +1,232 @@
+"""Provide the dialogs that preview a change to many members and apply it in one step."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any, Self
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.rows import BulkSummary
+from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State
+from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import fill_layout
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page import MembersPage
+
+_DEBOUNCE_MS = 250
+_NONE = "none"
+
+
+class BulkCommandDialog(ModalDialog):
+    """Base class of dialogs that preview a command on many members before it can be submitted."""
+
+    def __init__(self, page: MembersPage, rows: Sequence[MemberRow], title: str, subtitle: str, size: QSize) -> None:
+        super().__init__(page, title, subtitle, size=size)
+        self.page, self.ids = page, tuple(row.id for row in rows)
+        self.summary = ResultStrip("neutral", "")
+        self._command: Any = None
+
+    def set_up_form(
+        self, form: FormWidget, verb: str, preview: Callable[[Any], Any], execute: Callable[[Any], Any]
+    ) -> None:
+        """Connect the form to the dialog and add the Cancel and submit buttons.
+
+        Args:
+            verb: Text of the submit button.
+            preview: Returns a summary of the effects of a command.
+            execute: Runs a command.
+        """
+        self.form, self._preview, self._execute = form, preview, execute
+        self.cancel = self.add_button(_("Cancel"), on=self.reject)
+        self.submit_button = self.add_button(verb, "primary", icon="check", on=self.submit)
+        self.submit_button.setEnabled(False)
+        self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
+        form.changed.connect(lambda _key: self._preview_timer.start())
+        form.submitted.connect(self.submit)
+
+    @abstractmethod
+    def build_command(self) -> Any:
+        """Build the command from the form. Raises ``ValidationError`` if the form is incomplete."""
+
+    @abstractmethod
+    def show_preview(self, summary: Any) -> None:
+        """Show the effects of the command, and enable the submit button if it changes anything."""
+
+    def refresh_preview(self) -> None:
+        """Rebuild the command from the form and load a preview of its effects."""
+        self._preview_timer.stop()
+        self.submit_button.setEnabled(False)
+        for field in self.form.fields.values():
+            field.set_state("")
+        self._command = None
+        try:
+            self._command = command = self.build_command()
+        except ValidationError as error:
+            self.show_incomplete(error)
+            return
+        act(
+            self.page.context,
+            lambda _progress: self._preview(command),
+            on_done=self.show_preview,
+            on_refused=self.show_error,
+            owner=self,
+        )
+
+    def submit(self) -> None:
+        """Run the previewed command, or only refresh the preview if it is not ready."""
+        if self._preview_timer.isActive() or not self.submit_button.isEnabled() or self._command is None:
+            self.refresh_preview()
+            return
+        submit_form_command(
+            self.page.context,
+            self.form,
+            self._command,
+            self._execute,
+            on_done=lambda _count: self.accept(),
+            on_refused=self.show_error,
+            owner=self,
+        )
+
+    def show_incomplete(self, validation_error: ValidationError) -> None:
+        """Show in the summary why the form is incomplete."""
+        self.summary.set_result("neutral", str(validation_error))
+
+    def show_error(self, error: UserError) -> None:
+        """Show the error in the summary and disable the submit button."""
+        self.submit_button.setEnabled(False)
+        self.summary.set_result("bad", str(error))
+
+
+class BulkEditDialog(BulkCommandDialog):
+    """Change the chosen fields of many members, after showing how many members are affected."""
+
+    def __init__(self, page: MembersPage, rows: Sequence[MemberRow], field: str) -> None:
+        count = ngettext("{count} member", "{count} members", len(rows))
+        super().__init__(
+            page,
+            rows,
+            _("Change {members}", members=count),
+            _("Only what you choose here changes; the rest stays."),
+            QSize(680, 560),
+        )
+        members = page.app.members
+        self.set_up_form(self._build_form(), _("Change"), members.preview_bulk_change, members.bulk_change)
+        holder = Panel("surface", margins=(0, 0, 8, 0))
+        holder.add(self.form)
+        fill_layout(self.body, (ScrollColumn(holder), 1), self.summary)
+        self._initial_field = "add_domains" if field == "domains" else field
+        self.summary.set_result("neutral", _("Choose at least one thing to change."))
+
+    def _build_form(self) -> FormWidget:
+        setting = self.page.setting
+        no_change = (None, _("No change"))
+        form = FormWidget()
+        categories = [no_change, *((category.id, category.name) for category in setting.categories)]
+        form.add("category_id", _("Category"), _build_combo(categories), 6)
+        colleges = [no_change, *((college.id, college.name) for college in setting.colleges), (_NONE, _("None"))]
+        form.add("college_id", _("College"), _build_combo(colleges), 6)
+        form.add(
+            "channel",
+            _("Written to by"),
+            _build_combo([no_change, *((channel, _(CHANNEL_LABELS[channel])) for channel in Channel)]),
+            6,
+        )
+        domain_names = [domain.name for domain in setting.domains]
+        form.add("add_domains", _("Domains to add"), TagsEdit(suggestions=domain_names, name=_("Domains to add")), 12)
+        form.add(
+            "remove_domains",
+            _("Domains to remove"),
+            TagsEdit(suggestions=domain_names, name=_("Domains to remove")),
+            12,
+        )
+        form.add(
+            "state", _("State"), _build_combo([no_change, *((state, _(STATE_LABELS[state])) for state in State)]), 6
+        )
+        self._state_fields = (  # asked for only once a state is chosen
+            form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6),
+            form.add("decided_by", _("Decided by"), QLineEdit(), 6),
+            form.add("reason", _("Reason"), QLineEdit(), 6),
+        )
+        form.finish()
+        form.set_values({"since": setting.today})
+        for field in self._state_fields:
+            field.hide()
+        return form
+
+    def begin(self) -> Self:
+        """Open the dialog with the focus on the requested field."""
+        self.enable_draft(self.page.context.drafts, f"bulk:{hash(self.ids)}", self.form)
+        self.open()
+        self.form.focus(self._initial_field)
+        self.refresh_preview()
+        return self
+
+    def build_command(self) -> BulkChange:
+        """Build the bulk change from the fields that were filled in."""
+        changes = {key: value for key, value in self.form.values().items() if value is not None}
+        if changes.get("college_id") == _NONE:
+            changes["college_id"] = None
+        return BulkChange(party_ids=self.ids, **changes)
+
+    def refresh_preview(self) -> None:
+        """Show the state's extra fields only if a state is chosen, then refresh the preview."""
+        for field in self._state_fields:
+            field.setVisible(self.form.value("state") is not None)
+        super().refresh_preview()
+
+    def show_incomplete(self, validation_error: ValidationError) -> None:
+        """Show what is missing: as field errors if a state is chosen, otherwise as a hint."""
+        is_wrong = self.form.value("state") is not None
+        for key, error in validation_error.errors.items() if is_wrong else ():
+            self.form.set_error(key, str(error))
+        self.summary.set_result("bad" if is_wrong else "neutral", str(validation_error))
+
+    def show_preview(self, summary: BulkSummary) -> None:
+        """Show how many members each change affects, and name those who cannot take the state."""
+        lines = [
+            _(
+                "{label}: “{value}” – {count}, already so for {same}",
+                label=line.label,
+                value=line.value,
+                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+                same=line.same_count,
+            )
+            if line.same_count
+            else _(
+                "{label}: “{value}” – {count}",
+                label=line.label,
+                value=line.value,
+                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+            )
+            for line in summary.lines
+        ]
+        if summary.refused:
+            names = ", ".join(summary.refused[:5]) + ("…" if len(summary.refused) > 5 else "")
+            lines.append(_("Cannot take this state: {names}. Deselect them first.", names=names))
+            self.summary.set_result("bad", "\n".join(lines))
+            return
+        title = ngettext("{count} member will change", "{count} members will change", summary.changed_count)
+        self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))
+        self.submit_button.setText(ngettext("Change {count} member", "Change {count} members", summary.changed_count))
+        self.submit_button.setEnabled(bool(summary.changed_count))
+
+
+def _build_combo(options: Sequence[tuple[Any, str]]) -> QWidget:
+    return ComboField(options)

@@ -1,0 +1,256 @@
+"""Provide dialogs for a contact's change of employer or death, and for making a member a contact."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import name_key
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.departing_contact_handover import ContactHandoverCard
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.ui.shared.code_and_picker_fields import FormattedCodeEdit, MemberPickerField
+from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
+from secretariat.features.merge.rows import DepartureImpact
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    Avatar,
+    KeyCap,
+    LayoutItem,
+    ThemedIcon,
+    column,
+    label,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page import MembersPage
+
+_HANDOVER_KEY = "settled"
+_LINE_HEIGHT = 52  # pixels per handover line
+
+
+def open_employer_change_dialog(
+    page: MembersPage,
+    contact_id: int,
+    initial_values: Mapping[str, Any] | None = None,
+    then: Callable[[], Any] | None = None,
+) -> None:
+    """Open the dialog that moves a contact to another organisation, prefilled with ``initial_values``."""
+    service = page.app.merge
+    act(
+        page.context,
+        lambda _progress: service.preview_departure(contact_id),
+        owner=page,
+        on_done=lambda departure: _show_employer_change_dialog(page, departure, initial_values or {}, then),
+    )
+
+
+def _show_employer_change_dialog(
+    page: MembersPage, departure: DepartureImpact, initial_values: Mapping[str, Any], then: Callable[[], Any] | None
+) -> None:
+    form, handover, former_employer = FormWidget(), ContactHandoverCard(), departure.former_firm
+    former_card = Panel("soft", margins=(14, 8, 14, 8))
+    labels = column(
+        label(pgettext("firm", "Leaves"), "small"),
+        ElidedLabel(former_employer.name, "strong"),
+        ElidedLabel(former_employer.detail, "small"),
+        spacing=0,
+    )
+    former_card.add(
+        row(Avatar(former_employer.name, 36, square=True), (column(None, labels, None, spacing=0), 1), spacing=12)
+    )
+    _add_new_employer_fields(
+        page, form, pgettext("firm", "Joins"), (former_card, 1), ThemedIcon("right"), excluded_id=former_employer.id
+    )
+    form.add(_HANDOVER_KEY, _("To settle at {name}", name=former_employer.name), handover)
+    handover.set_departure(departure)
+
+    def build_command(values: dict[str, Any]) -> ChangeFirm:
+        handover_values, latest = values.pop(_HANDOVER_KEY), handover.departure or departure
+        return ChangeFirm(contact_id=departure.contact_id, version=latest.version, **values, **handover_values)
+
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("{name} changes organisation", name=departure.name),
+        verb=_("Change organisation"),
+        subtitle=_("The past stays whole: attendances until then still count for {name}.", name=former_employer.name),
+        size=_compute_dialog_size(880, 364, handover),
+        make=build_command,
+        send=page.app.merge.change_firm,
+        then=then,
+        draft_name=f"firm:{departure.contact_id}",
+    )
+    values = {"since": page.setting.today, **initial_values}
+    _start_dialog(
+        page,
+        dialog,
+        handover,
+        values,
+        partial(page.app.merge.preview_departure, departure.contact_id),
+        "since",
+        "organisation_id",
+    )
+    if form.value("organisation_id"):
+        form.validate("organisation_id")
+
+
+def open_death_dialog(page: MembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
+    """Open the dialog that records the death of a contact and hands over the contact's roles."""
+    service = page.app.merge
+    act(
+        page.context,
+        lambda _progress: service.preview_death(contact_id),
+        owner=page,
+        on_done=lambda departure: _show_death_dialog(page, departure, then),
+    )
+
+
+def _show_death_dialog(page: MembersPage, departure: DepartureImpact, then: Callable[[], Any] | None) -> None:
+    form, handover = FormWidget(), ContactHandoverCard(is_death=True)
+    form.add(
+        "died_on", _("Date of death"), DateEdit(DateTense.PAST, today=lambda: page.setting.today), 4, required=True
+    )
+    form.add(_HANDOVER_KEY, _("To settle at {name}", name=departure.former_firm.name), handover)
+    handover.set_departure(departure)
+
+    def build_command(values: dict[str, Any]) -> RecordDeath:
+        return RecordDeath(
+            contact_id=departure.contact_id,
+            version=(handover.departure or departure).version,
+            died_on=values["died_on"],
+            successor_id=values[_HANDOVER_KEY]["successor_id"],
+        )
+
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Death of {person}", person=departure.name),
+        verb=_("Record the death"),
+        subtitle=_(
+            "The past stays whole, and nothing changes in the membership of {name}.", name=departure.former_firm.name
+        ),
+        size=_compute_dialog_size(780, 270, handover),
+        make=build_command,
+        send=page.app.merge.record_death,
+        then=then,
+        draft_name=f"death:{departure.contact_id}",
+    )
+    values = {"died_on": page.setting.today}
+    _start_dialog(
+        page, dialog, handover, values, partial(page.app.merge.preview_death, departure.contact_id), "died_on"
+    )
+
+
+def _compute_dialog_size(width: int, base_height: int, handover: ContactHandoverCard) -> QSize:
+    """Return a dialog size that is tall enough for all handover lines."""
+    return QSize(width, theme.current().px(base_height + _LINE_HEIGHT * handover.line_count))
+
+
+def _start_dialog(
+    page: MembersPage,
+    dialog: FormDialog,
+    handover: ContactHandoverCard,
+    values: dict[str, Any],
+    load_departure: Callable[..., DepartureImpact],
+    *keys: str,
+) -> None:
+    """Open the dialog and reload its handover lines whenever one of the fields in ``keys`` changes.
+
+    ``load_departure`` receives the values of those fields.
+    """
+    for index, part in enumerate((ThemedIcon("undo"), label(_("Can be undone"), "small"))):
+        dialog.footer.insertWidget(index, part)
+    dialog.footer.addWidget(KeyCap("Ctrl+Return"))
+    live = LiveQuery(dialog, page.context)
+
+    def reload_handover(key: str) -> None:
+        if key in keys:
+            typed = [dialog.form.value(field_key) for field_key in keys]
+            live.set_query(lambda _app: load_departure(*typed), handover.set_departure, on_refused=_ignore_error)
+
+    dialog.form.changed.connect(reload_handover)
+    dialog.begin(values)
+    reload_handover(keys[0])
+
+
+def open_become_contact_dialog(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:
+    """Open the dialog that makes an existing person a contact of an organisation."""
+    form = FormWidget()
+    _add_new_employer_fields(page, form, _("Organisation"))
+    if not person.has_left:
+        form.add("resigns", _("Membership period"), QCheckBox(_("Stops being a member in person on that day")))
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("{name} becomes a contact", name=person.name),
+        verb=_("Add the contact"),
+        subtitle=_("The record keeps its history, and nobody is typed twice."),
+        size=QSize(720, 430),
+        make=lambda values: BecomeContact(person_id=person.id, **values),
+        send=page.app.merge.become_contact,
+        draft_name=f"becoming:{person.id}",
+    )
+    dialog.begin({"since": page.setting.today, "organisation_id": organisation_id})
+    return dialog
+
+
+def _add_new_employer_fields(
+    page: MembersPage, form: FormWidget, title: str, *before: LayoutItem, excluded_id: int = 0
+) -> None:
+    """Add the fields for the new organisation, start date, function and e-mail.
+
+    The ``before`` items are placed to the left of the organisation's card.
+    """
+    firms = {row.id: row for row in page.model.rows if row.kind is PartyKind.ORGANISATION and row.id != excluded_id}
+    counts = Counter(name_key(row.name) for row in firms.values())
+    names = {id_: row.name + f" ({row.number})" * (counts[name_key(row.name)] > 1) for id_, row in firms.items()}
+
+    def describe_firm(id_: int) -> tuple[str, str]:
+        return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
+
+    unknown = N_("No record has this name: choose one from the list. If it has none yet, first add it as a prospect.")
+    field = MemberPickerField(names, unknown=unknown)
+    field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
+    card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
+    form.add_widget(wrap_layout(row(*before, (card, 1))))
+    form_field = form.add(
+        "organisation_id",
+        title,
+        field,
+        check=describe_firm,
+        help=_("Type the beginning of its name"),
+        missing=_("Choose the organisation."),
+    )
+    card.add(row(avatar, (form_field, 1), spacing=12))
+
+    def show(id_: int | None) -> None:
+        avatar.set_name(firms[id_].name if id_ else "?")
+        form_field.set_state(*(describe_firm(id_) if id_ else ("", "")))
+
+    field.value_changed.connect(show)
+    form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: page.setting.today), 3, required=True)
+    form.add("function", _("Function"), QLineEdit(), 4)
+    form.add("email", _("New e-mail"), FormattedCodeEdit(check_email), 5)
+
+
+def _ignore_error(_error: UserError) -> None:
+    """Ignore the error of a contact that no longer exists: saving will report it."""

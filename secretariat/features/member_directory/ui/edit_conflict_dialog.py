@@ -1,0 +1,124 @@
+"""Resolve concurrent edits of a member record, field by field."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtWidgets import QButtonGroup, QGridLayout, QRadioButton, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.member_directory.ui.form_value_conversion import build_member_form_values
+from secretariat.features.members.rules import CHANNEL_LABELS, Channel
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.editor import MemberEditor
+    from secretariat.features.member_directory.ui.page import MembersPage
+    from secretariat.features.member_directory.ui.page_data import MemberEditorData
+
+
+class MemberConflictDialog(ModalDialog):
+    """Let the user choose between the stored and the typed value of each conflicting field.
+
+    ``resolved`` emits the values to save, by field key. Cancel returns to the form with its input intact.
+    """
+
+    resolved = Signal(object)
+
+    def __init__(self, page: MembersPage, editor: MemberEditor, fresh: MemberEditorData) -> None:
+        super().__init__(
+            page,
+            _("This record was changed elsewhere"),
+            _("Choose what to keep. What only one of you changed is kept as it is."),
+            size=QSize(760, 480),
+        )
+        self._page = page
+        self._typed_values = editor.form.values()
+        before, self._stored_values = build_member_form_values(editor.data), build_member_form_values(fresh)
+        self._original_values = before
+        titles = {key: field.title.text() for key, field in editor.form.fields.items()}
+        self.keys = [
+            key
+            for key in self._typed_values
+            if key in self._stored_values
+            and self._typed_values[key] != before.get(key)
+            and self._stored_values[key] != before.get(key)
+            and self._stored_values[key] != self._typed_values[key]
+        ]
+        self._choices: dict[str, QButtonGroup] = {}
+        grid_widget = QWidget()
+        grid = QGridLayout(grid_widget)
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.setHorizontalSpacing(16)
+        grid.setVerticalSpacing(10)
+        grid.setColumnStretch(1, 1)
+        grid.setColumnStretch(2, 1)
+        for index, text in enumerate((_("Field"), _("Recorded meanwhile"), _("Yours"))):
+            grid.addWidget(label(text, "small"), 0, index)
+        for line, key in enumerate(self.keys, start=1):
+            self._add_line(grid, line, key, titles[key])
+        holder = Panel("surface", margins=(0, 0, 8, 0))
+        holder.add(grid_widget, None)
+        self.body.addWidget(ScrollColumn(holder), 1)
+        if not self.keys:
+            self.set_subtitle(_("You did not change the same fields: both changes can be kept."))
+        self.add_button(_("Go back to the form"), on=self.reject)
+        count = len(self.keys)
+        self.add_button(
+            ngettext("Save with this choice", "Save with these choices", max(count, 1)),
+            "primary",
+            icon="check",
+            on=self.resolve,
+        )
+
+    def _add_line(self, grid: QGridLayout, line: int, key: str, title: str) -> None:
+        grid.addWidget(label(title, "medium"), line, 0)
+        group = QButtonGroup(self)
+        for index, value in enumerate((self._stored_values[key], self._typed_values[key])):
+            choice = QRadioButton(self._format_value(key, value))
+            source_label = (_("Recorded meanwhile"), _("Yours"))[index]
+            choice.setAccessibleName(f"{title}, {source_label}: {choice.text()}")
+            group.addButton(choice, index)
+            grid.addWidget(choice, line, index + 1)
+        group.button(1).setChecked(True)
+        self._choices[key] = group
+
+    def choose(self, key: str, *, mine: bool) -> None:
+        """Select the user's value (``mine``) or the stored value for a conflicting field."""
+        self._choices[key].button(int(mine)).setChecked(True)
+
+    def resolve(self) -> None:
+        """Close the dialog and emit the merged values.
+
+        The stored value wins unless only this user changed the field, or this user's value was selected.
+        """
+        values: dict[str, Any] = {}
+        for key, mine in self._typed_values.items():
+            is_mine = mine != self._original_values.get(key)
+            if key in self._choices:
+                is_mine = self._choices[key].checkedId() == 1
+            values[key] = mine if is_mine or key not in self._stored_values else self._stored_values[key]
+        self.accept()
+        self.resolved.emit(values)
+
+    def _format_value(self, key: str, value: Any) -> str:
+        setting = self._page.setting
+        if key == "category_id":
+            value = next((category.name for category in setting.categories if category.id == value), "")
+        elif key == "college_id":
+            value = next((college.name for college in setting.colleges if college.id == value), "")
+        elif key == "parent_id":
+            value = next((row.name for row in self._page.model.rows if row.id == value), "")
+        if isinstance(value, Channel):
+            value = _(CHANNEL_LABELS[value])
+        elif isinstance(value, date):
+            value = locale_formatting.format_short_date(value)
+        elif isinstance(value, tuple):
+            value = ", ".join(value)
+        text = " ".join(str(value if value is not None else "").split())
+        return (text[:60] or locale_formatting.NOTHING).replace("&", "&&")

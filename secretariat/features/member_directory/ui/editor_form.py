@@ -1,0 +1,276 @@
+"""Build the member form for an organisation or a person, with every field of domain 7.6."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _
+from secretariat.core.identifier_validation import (
+    check_ape,
+    check_email,
+    check_iban,
+    check_phone,
+    check_ridet,
+    check_siret,
+)
+from secretariat.core.postcode_lookup import check_postcode
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.member_directory.ui.page_data import MemberEditorData
+from secretariat.features.members.importing.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
+from secretariat.features.members.rules import (
+    CHANNEL_LABELS,
+    DEFAULT_CONSENT_TEXTS,
+    STATE_LABELS,
+    AddressKind,
+    Channel,
+    PartyKind,
+    Purpose,
+    State,
+)
+from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, ExtraKind
+from secretariat.features.members.ui.shared.code_and_picker_fields import (
+    FormattedCodeEdit,
+    MemberPickerField,
+    OpenChoiceField,
+    build_extra_field_widget,
+    build_headcount_edit,
+    build_legal_form_field,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
+
+CIVILITIES = ("Mme", "M.")
+
+
+class MemberForm(FormWidget):
+    """Hold the member's input fields, keyed like the fields of the command.
+
+    Addresses use the prefixes ``postal_`` and ``billing_``, representatives ``rep_`` and ``alt_``.
+    """
+
+    def __init__(
+        self,
+        data: MemberEditorData,
+        names: Mapping[int, str],
+        *,
+        extras: Mapping[str, QWidget] | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
+        """Build the form.
+
+        Args:
+            names: Member names by id, for the member pickers.
+            extras: Widgets to insert, by section key.
+        """
+        super().__init__(parent)
+        self.data = data
+        self._extras, self._names = dict(extras or {}), names
+        self._territory = data.setting.territory.value
+        is_person = data.kind is PartyKind.PERSON
+        self._add_extra_widget("kinds")
+        self._has_prospect_section = data.is_prospect and not is_person
+        if self._has_prospect_section:
+            self._add_prospect_section()
+        if is_person:
+            self._add_person_section()
+        else:
+            self._add_organisation_section(names)
+        self._add_contact_details_section()  # near the top: these fields are corrected most often
+        self._add_main_address_section()
+        if not is_person:
+            self._add_contacts_section()
+        self._add_membership_section()
+        self._add_other_address_sections()
+        self._add_notes_and_consents()
+
+    # Sections
+
+    def _add_prospect_section(self) -> None:
+        """Add the few fields that can be filled in after a prospect's first phone call."""
+        self.add_section(_("Who asks"), rule=False)
+        self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
+        self.add("phone", _("Phone"), self._build_phone_edit(), 4)
+        self._add_contact_fields("rep_", _("Direct line"))
+        self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+
+    def _add_organisation_section(self, names: Mapping[int, str]) -> None:
+        data = self.data
+        self.add_section(_("Identity"), rule=self._has_prospect_section)
+        if not self._has_prospect_section:
+            self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
+        self.add("legal_form", _("Legal form"), build_legal_form_field(), 3)
+        if self._territory == "caledonie":
+            self.add("ridet", "RIDET", FormattedCodeEdit(check_ridet, locale_formatting.format_ridet), 6)
+        else:
+            self.add("siret", "SIRET", FormattedCodeEdit(check_siret, locale_formatting.format_siret), 6)
+        self.add("ape", _("APE code"), FormattedCodeEdit(check_ape, locale_formatting.format_ape), 6)
+        self.add("headcount", _("Headcount"), build_headcount_edit(), 4)
+        self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
+        self._add_college_field(4)
+        self._add_declared_fields(IDENTITY)
+        parent = MemberPickerField(names, hint=_("Type the beginning of its name"))
+        if data.detail is not None:
+            parent.set_stored_member(data.detail.parent_id, data.detail.parent)
+        self.add("parent_id", _("Parent group"), parent, 8)
+
+    def _add_person_section(self) -> None:
+        self.add_section(_("Identity"), rule=False)
+        self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
+        self.add("first_name", _("First name"), QLineEdit(), 4)
+        self.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
+        self._add_declared_fields(IDENTITY)
+        self._add_college_field(6)
+
+    def _add_declared_fields(self, group: str) -> None:
+        """Add the declared fields of a group that need no special layout, three per line."""
+        for field in BY_KEY.values():
+            if field.group == group and field.form is self.data.kind:
+                control: QWidget = (
+                    QLineEdit() if field.read is collapse_spaces else FormattedCodeEdit(field.read, field.write)
+                )
+                if field.tense is not None:
+                    control = DateEdit(field.tense, today=lambda: self.data.setting.today)
+                self.add(field.key, field.label, control, 4)
+
+    def _add_college_field(self, span: int) -> None:
+        options = [(None, "—"), *((college.id, college.name) for college in self.data.setting.colleges)]
+        self.add("college_id", _("College"), ComboField(options), span)
+
+    def _add_main_address_section(self) -> None:
+        person = self.data.kind is PartyKind.PERSON
+        self.add_section(_("Address") if person else _("Address of the seat"))
+        self._add_address_fields("")
+        departement = QLineEdit()
+        departement.setPlaceholderText(_("From the postcode"))
+        self.add("departement", _("Département"), departement, 4)
+        self._add_declared_fields(ADDRESS)
+
+    def _add_contacts_section(self) -> None:
+        if not self.data.is_new:
+            self._add_extra_widget("contacts")
+            return
+        if not self._has_prospect_section:
+            self.add_section(_("Titular representative"))
+            self._add_contact_fields("rep_")
+        self.add_section(_("Alternate"))
+        self._add_contact_fields("alt_")
+
+    def _add_contact_fields(self, prefix: str, phone: str = "") -> None:
+        self.add(f"{prefix}civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
+        self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
+        self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
+        self.add(f"{prefix}email", _("E-mail"), FormattedCodeEdit(check_email), 4)
+        self.add(f"{prefix}phone", phone or _("Phone"), self._build_phone_edit(), 4)
+        self.add(f"{prefix}function", _("Function"), QLineEdit(), 8)
+
+    def _add_membership_section(self) -> None:
+        data = self.data
+        self.add_section(_("Membership period"))
+        self.add(
+            "number",
+            _("Number"),
+            QLineEdit(),
+            3,
+            required=not data.is_new,
+            help=_("Left empty: {number}", number=data.next_number) if data.is_new else "",
+        )
+        categories = [(category.id, category.name) for category in data.setting.categories]
+        help_text = (
+            "" if categories else _("There is none yet: add one in the settings, under Categories and colleges.")
+        )
+        self.add("category_id", _("Category"), ComboField(categories), 5, required=True, help=help_text)
+        if data.is_new:
+            states = (State.ACTIVE, State.CANDIDATE, State.PROSPECT)
+            self.add("state", _("State"), ComboField([(state, _(STATE_LABELS[state])) for state in states]), 4)
+        self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
+        self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("Board of 12 March, assembly…"))
+        self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
+        self._add_declared_fields(MEMBERSHIP)
+        self._add_extra_fields(PROGRAM_FIELDS)
+        if not data.is_new:
+            self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
+        self._add_extra_widget("states")
+        self.add_section(_("Domains of competence"))
+        domain_names = [domain.name for domain in data.setting.domains]
+        self.add("domains", _("Domains"), TagsEdit(suggestions=domain_names, name=_("Domains")), 12)
+        if custom_fields := data.setting.extra_fields[len(PROGRAM_FIELDS) :]:
+            self.add_section(_("Fields of the association"))
+            self._add_extra_fields(custom_fields)
+
+    def _add_extra_fields(self, fields: Sequence[ExtraField]) -> None:
+        """Add inputs for extra fields, which have no database column. Short fields share a line."""
+        for field in fields:
+            control = build_extra_field_widget(field, self._names, lambda: self.data.setting.today)
+            is_long = field.kind in (ExtraKind.TEXT, ExtraKind.MEMBER)
+            self.add(f"extra.{field.name}", field.title, control, 8 if is_long else 4)
+
+    def _add_contact_details_section(self) -> None:
+        self.add_section(_("Contact details"))
+        self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
+        self.add("website", _("Website"), QLineEdit(), 6)
+        if not self._has_prospect_section:
+            self.add("phone", _("Phone"), self._build_phone_edit(), 4)
+        self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
+        channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
+        self.add("channel", _("Written to by"), ComboField(channels), 4)
+        self.add("iban", "IBAN", FormattedCodeEdit(check_iban, locale_formatting.format_iban), 8)
+        self._add_declared_fields(REACH)
+
+    def _add_other_address_sections(self) -> None:
+        for kind, title in (
+            (AddressKind.POSTAL, _("Postal address, when it is another one")),
+            (AddressKind.BILLING, _("Billing address, when it is another one")),
+        ):
+            self.add_section(title)
+            prefix = f"{kind.value}_"
+            self.add(f"{prefix}name", _("Addressee"), QLineEdit(), 6)
+            self.add(f"{prefix}attention", _("For the attention of"), QLineEdit(), 6)
+            self._add_address_fields(prefix)
+
+    def _add_notes_and_consents(self) -> None:
+        if not self._has_prospect_section:
+            self.add_section(_("Notes"))
+            self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+        self.add_section(_("Consents"))
+        if self.data.is_new:
+            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.NEWSLETTER])), 12)
+            self.add(
+                Purpose.PUBLICATION, _("Publication"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.PUBLICATION])), 12
+            )
+        else:
+            self._add_extra_widget("consents")
+
+    # Helpers
+
+    def _add_address_fields(self, prefix: str) -> None:
+        self.add(f"{prefix}street", _("Street"), QLineEdit(), 6)
+        self.add(f"{prefix}postcode", _("Postcode"), QLineEdit(), 2, check=self._build_postcode_check(prefix))
+        self.add(f"{prefix}city", _("City"), QLineEdit(), 4)
+        self.add(f"{prefix}building", _("Building"), QLineEdit(), 4)
+        self.add(f"{prefix}locality", _("P.O. box or locality"), QLineEdit(), 4)
+        self.add(f"{prefix}country", _("Country"), QLineEdit(), 4)
+
+    def _build_postcode_check(self, prefix: str) -> Any:
+        def check(text: str) -> Any:
+            is_abroad = str(self.value(f"{prefix}country") or "FR").upper() not in ("FR", "NC")
+            return None if is_abroad else make_field_validator(partial(check_postcode, territory=territory))(text)
+
+        territory = self.data.setting.territory.value
+        return check
+
+    def _build_phone_edit(self) -> FormattedCodeEdit:
+        territory = self.data.setting.territory
+        return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
+
+    def _add_extra_widget(self, key: str) -> None:
+        widget = self._extras.get(key)
+        if widget is not None:
+            self.add_widget(widget)

@@ -1,0 +1,367 @@
+"""Provide the last import step: preview the effect of each line and resolve doubtful ones."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping as Dictionary
+from dataclasses import dataclass, replace
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.member_directory.ui.import_line_panel import ImportLinePanel
+from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.importing.rows import (
+    STATUS_LABELS,
+    ImportLine,
+    ImportReport,
+    LineStatus,
+    MemberImportAction,
+)
+from secretariat.ui import theme
+from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, label, row, wrap_layout
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+ALL = "all"
+_MAX_NAMES = 5
+_NARROW_WIDTH = 900
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings or totals
+_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
+_TONES = {
+    LineStatus.NEW: ("ok", "done"),
+    LineStatus.CHANGED: ("info", "part"),
+    LineStatus.UNCHANGED: ("neutral", "none"),
+    LineStatus.DOUBTFUL: ("warn", "act"),
+    LineStatus.REFUSED: ("bad", "act"),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportReviewRow:
+    """Wrap an imported line as a table row whose id is the line number."""
+
+    id: int
+    line: ImportLine
+
+
+def _build_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="line",
+            title=lambda: _("Line"),
+            text=lambda row: str(row.id),
+            sort=lambda row: row.id,
+            width=64,
+            kind="number",
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Name"),
+            text=lambda row: row.line.name or "—",
+            kind="two_lines",
+            second=lambda row: row.line.place,
+            width=200,
+            stretch=2,
+        ),
+        TableColumn(
+            key="status",
+            title=lambda: _("What will be done"),
+            text=lambda row: format_line_outcome(row.line),
+            kind="pill",
+            tone=lambda row: _pill_style(row.line)[0],
+            sign=lambda row: _pill_style(row.line)[1],
+            width=150,
+        ),
+        TableColumn(
+            key="detail",
+            title=lambda: _("Detail"),
+            text=lambda row: _format_detail(row.line),
+            kind="muted",
+            width=220,
+            stretch=5,
+            tip=lambda row: row.line.summary,
+        ),
+    )
+
+
+def _format_detail(line: ImportLine) -> str:
+    """Return a line's summary or, for a new member, the warnings and values not shown in other columns."""
+    if not line.is_new or line.reasons:
+        return line.summary
+    values = [
+        difference.after
+        for difference in line.differences
+        if difference.after and difference.after not in f"{line.name} {line.place}"
+    ]
+    return " · ".join((*line.warnings, *values))
+
+
+def _chip_key(line: ImportLine) -> str:
+    """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
+    return _NON_MEMBER_CHIP if line.done and line.status is LineStatus.REFUSED else str(line.status)
+
+
+def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
+    """Return the ``(rank, title)`` of a line's group. Lines that need attention rank first."""
+    line = row.line
+    if line.status is LineStatus.DOUBTFUL:
+        return 0, _("To decide")
+    if _chip_key(line) == LineStatus.REFUSED:
+        return 1, _("To correct in the list")
+    is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
+    if is_named or line.is_held or (line.warnings and not line.done):
+        return 2, _("To look at")
+    if line.status is LineStatus.CHANGED:
+        return 3, _("Changed")
+    return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
+
+
+def format_line_outcome(line: ImportLine) -> str:
+    """Return the label of what the import will do with a line, given the user's choice."""
+    if line.needs_choice:
+        return _("To be chosen")
+    if line.done or line.choice is MemberImportAction.SKIP:
+        return line.done or _("Line left out")
+    if line.status is LineStatus.DOUBTFUL:
+        return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
+    return {
+        LineStatus.NEW: _("To be created"),
+        LineStatus.CHANGED: _("To be changed"),
+        LineStatus.UNCHANGED: _("No change"),
+        LineStatus.REFUSED: _("Line refused"),
+    }[line.status]
+
+
+def _pill_style(line: ImportLine) -> tuple[str, str]:
+    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
+    if line.status is LineStatus.DOUBTFUL and not line.needs_choice:
+        chosen = {
+            MemberImportAction.CREATE: LineStatus.NEW,
+            MemberImportAction.MERGE: LineStatus.CHANGED,
+            MemberImportAction.SKIP: LineStatus.UNCHANGED,
+        }
+        return _TONES[chosen[line.choice]]
+    if line.warnings and line.is_written and not is_skipped:
+        return "warn", "part"
+    return _TONES[LineStatus.UNCHANGED if is_skipped else line.status]
+
+
+def _format_unmapped_columns(report: ImportReport) -> str:
+    """Return a note that lists the columns kept as other information, or "" if there are none."""
+    titles = [title for title, field in report.columns if field == BY_KEY[KEPT_AS_EXTRA].label]
+    named = ", ".join(titles[:_MAX_NAMES]) + ("…" if len(titles) > _MAX_NAMES else "")
+    message = _("Kept as other information: {columns} (to choose a field for them: “Columns”).", columns=named)
+    return message if titles else ""
+
+
+class ImportReviewStep(QWidget):
+    """Show the imported lines, filter chips with counts, and the details of the current line."""
+
+    choices_changed = Signal()
+    recheck_requested = Signal()  # a choice requires checking every line again
+    dues_answered = Signal(bool)
+    line_decided = Signal(int)  # number of the line whose outcome must be recomputed
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.report: ImportReport | None = None
+        self._choices: dict[int, MemberImportAction] = {}
+        self.notes = ResultStrip("info")
+        self.chips = ChipBar(wraps=True)
+        self.chips.add_state(ALL, _("All"), 0, checked=True)
+        for status in LineStatus:
+            self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
+        self.chips.add_state(_NON_MEMBER_CHIP, _("Titles and totals"), 0)
+        self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
+        self.view = RowTableView(self.model, row_height=46, name=_("Lines of the file"))
+        self.panel = ImportLinePanel()
+        self._side_column = column(self.panel, spacing=10)
+        right = ScrollColumn(wrap_layout(self._side_column))
+        right.setMinimumWidth(theme.current().px(260))
+        right.setMaximumWidth(theme.current().px(376))
+        self.question = ImportDuesPrompt()
+        self.question.answered.connect(self.dues_answered)
+        self._left = column((wrap_in_card(self.view), 1), spacing=10)
+        self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
+        both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
+        self.setLayout(column(self.chips, (both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
+        self.chips.chosen.connect(self._filter)
+        self.view.current_changed.connect(self._show_line)
+        self.panel.chosen.connect(self._choose)
+        self.view.activated_row.connect(self._on_row_activated)
+        for card, keys in enumerate(_KEYS):
+            for key in keys:
+                # no auto-repeat: a held key would decide every line
+                shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)
+                shortcut.activated.connect(partial(self._choose_and_advance, card))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Give the list priority in a small window: move the notes beside it and hide optional columns."""
+        super().resizeEvent(event)
+        is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        self.question.set_compact(is_low)
+        for key in ("line", "detail"):  # the side panel also shows both
+            self.view.column_layout.set_shown(key, self.width() >= theme.current().px(_NARROW_WIDTH))
+        target_layout = self._side_column if is_low else self._left
+        if target_layout.indexOf(self.notes) < 0:
+            was_visible = not self.notes.isHidden()
+            target_layout.insertWidget(0 if target_layout is self._left else -1, self.notes)
+            self.notes.setVisible(was_visible)
+
+    def show_report(
+        self,
+        report: ImportReport,
+        choices: Dictionary[int, MemberImportAction] | None = None,
+        answer: bool | None = None,
+    ) -> None:
+        """Show the import preview, with the lines that need attention first.
+
+        Args:
+            choices: Earlier decisions, by line number.
+            answer: Whether to record the dues payments, or None if not answered yet.
+        """
+        before = self.view.current_row()
+        self.report, self._choices = report, dict(choices or {})
+        self.question.show_question(report.question, answer)
+        notes = (*report.notes, *filter(None, [_format_unmapped_columns(report)]))
+        self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
+        counts = Counter(map(_chip_key, report.lines))
+        kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
+        self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
+        for kind in kinds:
+            self.chips.chip(kind).setVisible(counts[kind] > 0)
+        self.model.replace([ImportReviewRow(id=import_line.line, line=import_line) for import_line in report.lines])
+        self.chips.choose(ALL)
+        if rows := self.model.shown_rows():
+            self.view.select_id(rows[0].id)
+            if before is not None and before.id == rows[0].id and before.line.summary != rows[0].line.summary:
+                self._show_line(rows[0])
+
+    def take_focus(self) -> None:
+        """Focus the dues question if it is unanswered, otherwise the list."""
+        (self.question.buttons[True] if self.needs_dues_answer else self.view).setFocus()
+
+    @property
+    def needs_dues_answer(self) -> bool:
+        """Return whether the dues question is shown and still unanswered."""
+        return self.question.isVisibleTo(self) and self.question.is_open
+
+    def choices(self) -> Dictionary[int, MemberImportAction]:
+        """Return the user's decisions, by line number."""
+        return dict(self._choices)
+
+    def list_undecided_lines(self) -> list[int]:
+        """Return the numbers of the doubtful lines without a decision, which will not be imported."""
+        return [review_row.id for review_row in self.model.rows if review_row.line.needs_choice]
+
+    def count_members_to_import(self) -> int:
+        """Count the members that the import will create or change, given the current decisions."""
+        return sum(
+            1 for review_row in self.model.rows if review_row.line.is_written and not review_row.line.needs_choice
+        )
+
+    def _filter(self, key: str) -> None:
+        self.model.set_filter("status", None if key == ALL else lambda row: _chip_key(row.line) == key)
+
+    def _show_line(self, row: ImportReviewRow | None) -> None:
+        self.panel.show_line(row.line if row is not None else None)
+
+    def _choose(self, choice: MemberImportAction) -> None:
+        row = self.view.current_row()
+        if row is None or (row.line.choice is choice and not row.line.needs_choice and not row.line.may_be_member):
+            return
+        self._choices[row.id] = choice
+        if row.line.may_be_member:  # this may change how the following lines are read
+            self.recheck_requested.emit()
+            return
+        self._replace_line(replace(row.line, choice=choice, compare=tuple, needs_choice=False))
+        self.choices_changed.emit()
+        self.line_decided.emit(row.id)
+
+    def _choose_and_advance(self, card_index: int) -> None:
+        """Apply the option at ``card_index`` to the current line and select the next undecided line."""
+        if self.view.current_row() is None or card_index >= len(self.panel.choices):
+            return
+        self._choose(self.panel.choices[card_index])
+        if following := next(
+            (review_row for review_row in self.model.shown_rows() if review_row.line.needs_choice), None
+        ):
+            self.view.select_id(following.id)
+
+    def _on_row_activated(self, row: ImportReviewRow) -> None:
+        """Apply the first option to an undecided line. Otherwise focus the pending dues question, if any."""
+        if row.line.needs_choice:
+            self._choose_and_advance(0)
+        else:
+            self.take_focus()
+
+    def show_decided_line(self, line: ImportLine) -> None:
+        """Show the recomputed outcome of a line, unless the user has changed the choice meanwhile."""
+        if self._choices.get(line.line) is line.choice:
+            self._replace_line(line)
+
+    def _replace_line(self, line: ImportLine) -> None:
+        current = self.view.current_row()
+        changed = ImportReviewRow(id=line.line, line=line)
+        self.model.replace([changed if review_row.id == changed.id else review_row for review_row in self.model.rows])
+        if current is not None:
+            self.view.select_id(current.id)
+            if current.id == changed.id:
+                self.panel.show_line(line)
+
+
+class ImportDuesPrompt(Panel):
+    """Ask whether dues marked as paid in the file become payments. Enter accepts, Delete declines."""
+
+    answered = Signal(bool)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("soft", margins=(14, 10, 14, 10), parent=parent)
+        self.is_open = True
+        self.text = label("", "strong", wrap=True)
+        self.buttons = {
+            True: button(_("Record the payments"), icon="check", on=lambda: self.answered.emit(True)),
+            False: button(_("Do not record them"), "quiet", on=lambda: self.answered.emit(False)),
+        }
+        self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
+        parts = [part for answer, answer_button in self.buttons.items() for part in (answer_button, self._caps[answer])]
+        self.source = label("", "small", wrap=True)
+        self.add(row((column(self.text, self.source, spacing=2), 1), *parts))
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Hide the explanation and reduce the margins, for a short window. The tooltip keeps the explanation."""
+        self.source.setVisible(not is_compact)
+        if (layout := self.layout()) is not None:
+            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, 4 if is_compact else 10) * 2))
+
+    def show_question(self, question: str, answer: bool | None) -> None:
+        """Show the question, or the given answer with a button to reverse it. An empty question hides the panel."""
+        self.is_open = answer is None
+        text_by_answer = {
+            None: question,
+            True: _("What the list says was paid is recorded with the import."),
+            False: _("What the list says was paid stays written on the records."),
+        }
+        self.text.setText(text_by_answer[answer].partition("\n")[0])
+        self.source.setText(question.partition("\n")[2])
+        self.setToolTip(self.source.text())
+        for value, answer_button in self.buttons.items():
+            answer_button.setVisible(value is not answer)
+            self._caps[value].setVisible(self.is_open)
+        self.setVisible(bool(question))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Answer no on Delete while the question is open."""
+        if event.key() == Qt.Key.Key_Delete and self.is_open:
+            self.answered.emit(False)
+        else:
+            super().keyPressEvent(event)

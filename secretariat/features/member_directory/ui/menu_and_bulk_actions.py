@@ -1,0 +1,349 @@
+"""Provide the menu and bulk actions of the member list: mail, print, export, edit, archive."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject, QPoint
+from PySide6.QtWidgets import QMenu
+
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.routes import (
+    DuplicatesRoute,
+    NewPaymentRoute,
+    PersonalDataRoute,
+    Route,
+    SavedListRoute,
+    SendRemindersRoute,
+    UnmergeRoute,
+    WriteToMembersRoute,
+)
+from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules import ENDED, PartyKind, State
+from secretariat.ui.actions import act
+from secretariat.ui.icons import icon
+from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
+from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page import MembersPage
+
+ActionCallback = Callable[[], Any]
+_MAX_MERGED = 10
+
+
+class MemberActions(QObject):
+    """Run actions on the selected members. The main window reports the result and offers Undo."""
+
+    def __init__(self, page: MembersPage) -> None:
+        super().__init__(page)
+        self.page = page
+
+    # Menus and bulk bar
+
+    def build_bulk_bar_actions(self) -> list[tuple[str, str, ActionCallback]]:
+        """Return the actions of the bulk bar as ``(text, icon name, callback)``."""
+        return [
+            (_("Cards"), "card", lambda: self.make_cards(self._selected_rows())),
+            (_("Labels"), "tag", lambda: self.make_labels(self._selected_rows())),
+            (pgettext("mail", "Write"), "mail", lambda: self.write_to(self._selected_rows())),
+            (_("Export"), "download", lambda: self.export(self._selected_rows())),
+        ]
+
+    def build_bulk_menu_actions(self) -> list[tuple[str, str, ActionCallback]]:
+        """Return the actions of the « Autres actions » menu as ``(text, icon name, callback)``.
+
+        The actions of the bulk bar are repeated, because a narrow window hides their buttons.
+        """
+        return [
+            *self.build_bulk_bar_actions(),
+            (_("Export whole records…"), "download", lambda: self.export_records(self._selected_rows())),
+            (_("Print the list"), "printer", lambda: self.print_list(self._selected_rows())),
+            (_("Change category…"), "edit", lambda: self.open_bulk_change("category_id")),
+            (_("Change college…"), "edit", lambda: self.open_bulk_change("college_id")),
+            (_("Change how they are written to…"), "edit", lambda: self.open_bulk_change("channel")),
+            (_("Add or remove domains…"), "tag", lambda: self.open_bulk_change("domains")),
+            (_("Admit…"), "usercheck", lambda: self.admit(self._selected_rows())),
+            (_("Change state…"), "edit", lambda: self.open_bulk_change("state")),
+            *([] if self.page.app.store.is_read_only else [(_("Merge…"), "link", self.merge)]),
+            (_("Archive"), "folder", lambda: self.archive(self._selected_rows())),
+            (_("Delete"), "trash", lambda: self.delete(self._selected_rows())),
+        ]
+
+    def show_menu(self, position: QPoint, rows: Sequence[MemberRow]) -> None:
+        """Show the context menu of the given members, if there are any."""
+        if rows:
+            self.build_menu(rows).popup(position)
+
+    def build_menu(self, rows: Sequence[MemberRow]) -> QMenu:
+        """Build the context menu with the actions that apply to the given members."""
+        menu = self.page.view.create_context_menu(rows)
+
+        def add_action(text: str, name: str, call: ActionCallback, keywords: str = "") -> None:
+            action = menu.addAction(icon(name), text)
+            action.setData(keywords)  # extra keywords for the command palette
+            action.triggered.connect(lambda _checked=False: call())
+
+        if len(rows) == 1:
+            self._add_single_member_actions(add_action, menu, rows[0])
+        else:
+            for text, name, call in self.build_bulk_menu_actions():
+                if name in ("edit", "card", "folder") and text in (_("Change category…"), _("Archive")):
+                    menu.addSeparator()
+                add_action(text, name, call)
+        menu.addSeparator()
+        add_action(_("Copy for a spreadsheet"), "table", self.page.view.copy_selection)
+        return menu
+
+    def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
+        add_action(_("Edit"), "edit", self.page.edit_record)
+        add_action(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
+        if row.standing is DuesStatus.LATE:
+            add_action(
+                pgettext("dues", "Remind"), "send", lambda: self.page.context.go_to(SendRemindersRoute((row.id,)))
+            )
+        if not self.page.context.opened.store.is_read_only:
+            add_action(_("Record a payment"), "euro", self.record_payment)
+            if not self.page.filtering.is_archived:
+                add_action(
+                    _("Add a file…"),
+                    "upload",
+                    self.page.note_actions.choose_file,
+                    _("attach attachment document scan keep"),
+                )
+        menu.addSeparator()
+        if row.kind is PartyKind.ORGANISATION:
+            add_action(_("Add a contact…"), "user", self.add_contact)
+            self._add_contact_submenus(menu, row)
+            add_action(_("Record a headcount…"), "people", self.record_headcount)
+        if row.state in (State.PROSPECT, State.CANDIDATE):
+            add_action(_("Admit…"), "usercheck", lambda: self.admit((row,)))
+        is_person = row.kind is PartyKind.PERSON
+        if row.state in ENDED:
+            add_action(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
+        else:
+            keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
+            # for an organisation, a death is recorded on a contact
+            death_keywords = _("death deceased died") if is_person else ""
+            add_action(_("Change state…"), "usercheck", self.change_state, f"{keywords} {death_keywords}")
+        add_action(
+            _("It is an organisation") if is_person else _("It is a person"),
+            "building" if is_person else "user",
+            lambda: self.toggle_party_kind(row),
+        )
+        if not self.page.app.store.is_read_only:
+            if is_person:
+                add_action(
+                    _("Becomes the contact of an organisation…"), "building", lambda: self.convert_to_contact(row)
+                )
+            add_action(_("Merge with…"), "link", lambda: self.merge_with(row), _("merging duplicates twins twice"))
+        menu.addSeparator()
+        add_action(_("Make a card…"), "card", lambda: self.make_cards((row,)))
+        add_action(_("Label…"), "tag", lambda: self.make_labels((row,)))
+        if row.state not in (State.PROSPECT, State.CANDIDATE):
+            add_action(_("Your year with us"), "file", lambda: self.show_annual_summary(row))
+        add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
+        menu.addSeparator()
+        if self.page.filtering.is_archived:
+            add_action(_("Bring back"), "undo", lambda: self.archive((row,), archived=False))
+        else:
+            add_action(_("Archive"), "folder", lambda: self.archive((row,)))
+        add_action(_("Delete"), "trash", lambda: self.delete((row,)))
+
+    def _add_contact_submenus(self, menu: QMenu, row: MemberRow) -> None:
+        from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
+            open_death_dialog,
+            open_employer_change_dialog,
+        )
+
+        page, today = self.page, self.page.context.today()
+        contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
+        if not page.app.store.is_read_only and (
+            present := [contact for contact in contacts if contact.is_present(today)]
+        ):
+            employer_menu = menu.addMenu(icon("building"), _("A contact changes firm"))
+            death_menu = menu.addMenu(icon("user"), _("Death of a contact"))
+            for contact in present:
+                name = f"{contact.name.replace('&', '&&')}…"
+                employer_menu.addAction(name, partial(open_employer_change_dialog, page, contact.id))
+                death_menu.addAction(name, partial(open_death_dialog, page, contact.id)).setData(
+                    _("death deceased died")
+                )
+
+    def show_annual_summary(self, row: MemberRow) -> None:
+        """Open the member's « Your year with us » summary."""
+        from secretariat.features.member_directory.ui.annual_summary_preview import open_annual_summary
+
+        open_annual_summary(self.page.context, self.page, row.id, row.name)
+
+    # Changing
+
+    def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:
+        """Archive the members, or restore them if ``archived`` is false or the archive is displayed."""
+        if self.page.filtering.is_archived and archived:
+            archived = False
+        ids = [row.id for row in rows]
+        members = self.page.app.members
+        act(self.page.context, lambda _progress: members.archive_members(ids, archived=archived))
+
+    def toggle_party_kind(self, row: MemberRow) -> None:
+        """Convert an organisation into a person, or a person into an organisation. Can be undone."""
+        members = self.page.app.members
+        act(self.page.context, lambda _progress: members.toggle_member_kind(row.id))
+
+    def delete(self, rows: Sequence[MemberRow]) -> None:
+        """Delete the members. Can be undone."""
+        ids = [row.id for row in rows]
+        members = self.page.app.members
+        act(self.page.context, lambda _progress: members.delete_members(ids))
+
+    def open_bulk_change(self, field: str) -> None:
+        """Open the dialog that changes all selected members, with the focus on ``field``."""
+        from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+
+        BulkEditDialog(self.page, self._selected_rows(), field).begin()
+
+    def admit(self, rows: Sequence[MemberRow]) -> None:
+        """Open the dialog that records the decision to admit the members."""
+        from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
+
+        AdmissionDialog(self.page, rows).begin()
+
+    def change_state(self) -> None:
+        """Open the dialog that changes the current member's state."""
+        from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_state_change_dialog
+
+        self._call_with_current_row(lambda row: open_state_change_dialog(self.page, row))
+
+    def readmit(self) -> None:
+        """Open the dialog that readmits the current member."""
+        from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_readmission_dialog
+
+        self._call_with_current_row(lambda row: open_readmission_dialog(self.page, row))
+
+    def record_headcount(self) -> None:
+        """Open the dialog that records the current member's headcount."""
+        from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_headcount_dialog
+
+        self._call_with_current_row(lambda row: open_headcount_dialog(self.page, row))
+
+    def add_contact(self) -> None:
+        """Open the dialog that adds a contact person to the current member."""
+        from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
+
+        self._call_with_current_row(lambda row: open_contact_dialog(self.page, row.id, row.name, None))
+
+    def edit_contact(self, contact: ContactRow) -> None:
+        from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
+
+        self._call_with_current_row(lambda row: open_contact_dialog(self.page, row.id, row.name, contact))
+
+    def merge(self) -> None:
+        """Merge the selected records, one after the other."""
+        from secretariat.features.member_directory.ui.merge_dialog import merge_records_in_sequence
+
+        if len(rows := self._selected_rows()) > _MAX_MERGED:
+            message = _("{count} records are ticked: tick only those of one and the same member.", count=len(rows))
+            self.page.context.notify(message, kind="refused")
+        else:
+            merge_records_in_sequence(self.page, [row.id for row in rows])
+
+    def merge_with(self, row: MemberRow) -> None:
+        """Let the user pick another record to merge with this member."""
+        from secretariat.features.member_directory.ui.merge_target_picker import open_merge_target_picker
+
+        open_merge_target_picker(self.page, row)
+
+    def convert_to_contact(self, row: MemberRow) -> None:
+        """Open the dialog that turns an individual member into the contact of an organisation."""
+        from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+
+        open_become_contact_dialog(self.page, row)
+
+    def go_to(self, route: Route) -> None:
+        """Handle the routes for duplicates, unmerging and saved lists."""
+        from secretariat.features.member_directory.ui import filter_criteria_dialog, merge_dialog, unmerge_dialog
+
+        match route:
+            case DuplicatesRoute():
+                merge_dialog.review_duplicates(self.page)
+            case UnmergeRoute(merge_id):
+                unmerge_dialog.open_unmerge_dialog(self.page, merge_id)
+            case SavedListRoute(list_id):
+                self.page.filtering.show_list(list_id)
+            case _:
+                filter_criteria_dialog.open_saved_list_dialog(self.page)
+
+    def record_payment(self) -> None:
+        """Go to the dues page to enter a payment for the current member."""
+        self._call_with_current_row(lambda row: self.page.context.go_to(NewPaymentRoute(row.id)))
+
+    def import_file(self) -> None:
+        """Open the dialog that imports members from a file."""
+        from secretariat.features.member_directory.ui.import_wizard import open_member_import
+
+        open_member_import(self.page.window(), self.page.context, None)
+
+    def paste_list(self) -> None:
+        """Import members from the spreadsheet cells on the clipboard, if there are any."""
+        from secretariat.features.member_directory.ui.import_wizard import open_member_import, read_clipboard_table
+
+        if cells := read_clipboard_table():
+            open_member_import(self.page.window(), self.page.context, cells)
+
+    # Documents and files
+
+    def make_cards(self, rows: Sequence[MemberRow]) -> None:
+        """Open the membership cards dialog for these members."""
+        from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
+
+        MembershipCardsDialog(self.page.window(), self.page.context, [row.id for row in rows]).begin()
+
+    def make_labels(self, rows: Sequence[MemberRow]) -> None:
+        """Open the address labels dialog for these members."""
+        from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
+
+        AddressLabelsDialog(self.page, rows).begin()
+
+    def write_to(self, rows: Sequence[MemberRow], *, by_email: bool = False) -> None:
+        """Open the mail composer to send each of these members a personalised message."""
+        self.page.context.go_to(WriteToMembersRoute(tuple(row.id for row in rows), by_email=by_email))
+
+    def export(self, rows: Sequence[MemberRow]) -> None:
+        """Export the rows to a file, with the visible columns."""
+        export_list_to_file(self.page.context, self.page, build_exportable_list(self.page.view, rows))
+
+    def export_records(self, rows: Sequence[MemberRow]) -> None:
+        """Ask for a file and export the members' complete records, as a table or as vCards."""
+        context, directory, ids = self.page.context, self.page.app.overview, {row.id for row in rows}
+        name = safe_file_name(_("Members") + f" {context.today().isoformat()}.xlsx")
+        kinds = (*get_spreadsheet_file_types(), (_("Contact cards"), "*.vcf"))
+        target = context.ask_save(self.page, _("Export whole records"), name, kinds)
+        if target is not None:
+            write_file(
+                context,
+                target,
+                lambda progress: directory.export_members(target, only=ids, progress=progress),
+                title=_("Exporting the records"),
+                owner=self.page,
+                format_message=lambda done: "\n".join(
+                    (ngettext("{count} record exported", "{count} records exported", done.count), *done.notes)
+                ),
+            )
+
+    def print_list(self, rows: Sequence[MemberRow]) -> None:
+        """Preview the rows with the visible columns, for printing or saving."""
+        preview_list_print(self.page.context, self.page, build_exportable_list(self.page.view, rows))
+
+    def _selected_rows(self) -> tuple[MemberRow, ...]:
+        rows: tuple[MemberRow, ...] = self.page.view.selected_rows()
+        return rows or self.page.current_rows()
+
+    def _call_with_current_row(self, call: Callable[[MemberRow], Any]) -> None:
+        for row in self.page.current_rows():
+            call(row)

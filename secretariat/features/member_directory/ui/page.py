@@ -1,0 +1,417 @@
+"""Provide the members page (« Adhérents »): search, view, create and edit members."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
+
+from secretariat.application import Application
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.core.routes import (
+    ApplicantsRoute,
+    ChartersRoute,
+    DuplicatesRoute,
+    EventRoute,
+    MeetingRoute,
+    MemberRoute,
+    MembersRoute,
+    MessageListedMembersRoute,
+    NewMemberRoute,
+    NewSavedListRoute,
+    PrintCardsRoute,
+    PrintLabelsRoute,
+    Route,
+    SavedListRoute,
+    UndatedMembersRoute,
+    UnmergeRoute,
+    UnreachableMembersRoute,
+)
+from secretariat.features.mail.ui.shared.message_list_dialog import open_member_messages
+from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
+from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER
+from secretariat.features.member_directory.rows import (
+    AttendedRow,
+    FullMemberRecord,
+    GatheringKind,
+    MemberOverview,
+    MemberRow,
+)
+from secretariat.features.member_directory.ui.filters import MemberFilterController, build_state_predicate
+from secretariat.features.member_directory.ui.footer_and_empty_state import (
+    MemberFooterController,
+    format_print_summary,
+    update_members_empty_state,
+)
+from secretariat.features.member_directory.ui.inspector import MemberInspector
+from secretariat.features.member_directory.ui.inspector_drafts_custom_fields import list_member_drafts
+from secretariat.features.member_directory.ui.note_and_attachment_actions import MemberNotesController
+from secretariat.features.member_directory.ui.page_data import (
+    MemberPageSettings,
+    MembersPageData,
+    build_default_page_settings,
+    load_members_page,
+)
+from secretariat.features.member_directory.ui.panel_and_column_layout import MembersPageLayout
+from secretariat.features.member_directory.ui.table_columns import build_member_columns
+from secretariat.features.member_directory.ui.toolbar import MembersToolbar
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page, SearchInput
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, StatusFooter
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_FOLLOW_MS, _COUNT_MS = 80, 60
+
+
+class MembersPage(Page):
+    """Show the filterable member table on the left, and the inspector or the editor on the right."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self.context = context
+        self.setting: MemberPageSettings = build_default_page_settings()
+        self.member: MemberOverview | None = None
+        self._is_loaded = False
+        self._wanted_id: int | None = None
+        self._build_list()
+        self._build_panel()
+        self.setLayout(column(self.toolbar, (self.split, 1), spacing=0))
+        self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
+        self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
+        self.live, self._live_record = LiveQuery(self, context), LiveQuery(self.right, context)
+        self.page_layout.restore()
+        self._connect()
+        self.load_members()
+
+    @property
+    def app(self) -> Application:
+        return self.context.opened
+
+    def _build_list(self) -> None:
+        from secretariat.features.member_directory.ui.menu_and_bulk_actions import MemberActions
+
+        self.toolbar = MembersToolbar()
+        self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)
+        self.model.set_filter("state", build_state_predicate(ALL))
+        self.view = RowTableView(self.model, lead=16, name=_("Members"), several=True)
+        self.view.notes = lambda rows: (
+            self.filtering.format_active_filters(self.toolbar.search.text().strip()),
+            *format_print_summary(rows),
+        )
+        self.actions_, self.filtering, self.footer_controller = (
+            MemberActions(self),
+            MemberFilterController(self),
+            MemberFooterController(self),
+        )
+        self.footer = StatusFooter(
+            button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
+            button(_("Export…"), "link", icon="download", compact=True, tip="Ctrl+Shift+E", on=self.export_records),
+        )
+        self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.build_bulk_menu_actions())
+        self.foot = ListFooterStack(self.footer, self.bulk)
+        self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        self.empty = EmptyState("people", "", tone="accent")
+        self.lists = make_stack(self.view, make_centred_panel(self.empty))
+        self.left = QWidget()
+        self.left.setMinimumWidth(320)
+        self.left.setProperty("panel", "surface")
+        self.left.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.left.setLayout(column((self.lists, 1), divider_line(), self.foot, spacing=0))
+
+    def _build_panel(self) -> None:
+        from secretariat.features.member_directory.ui.editor_controller import MemberEditorController
+
+        self.inspector = MemberInspector(self)
+        self.right = QWidget()
+        self.split = ListPanelSplitter(self.left, self.right)
+        self.page_layout = MembersPageLayout(self)
+        self.editing, self.note_actions = MemberEditorController(self), MemberNotesController(self)
+
+    def _connect(self) -> None:
+        toolbar, view, inspector, actions = self.toolbar, self.view, self.inspector, self.actions_
+        filtering = self.filtering
+        toolbar.search.searched.connect(filtering.search)
+        toolbar.search.list_focus_requested.connect(view.setFocus)
+        toolbar.state_chosen.connect(filtering.choose_state)
+        toolbar.field_chosen.connect(filtering.set_field_filter)
+        toolbar.cleared.connect(filtering.clear)
+        toolbar.list_dropped.connect(filtering.clear_criteria)
+        toolbar.lists_requested.connect(filtering.add_saved_list_actions)
+        toolbar.archived_requested.connect(filtering.show_archived)
+        toolbar.columns_requested.connect(view.show_columns_menu)
+        toolbar.new_requested.connect(self.new_record)
+        toolbar.charters.clicked.connect(lambda: self.context.go_to(ChartersRoute()))
+        self.model.shown_changed.connect(self._on_visible_rows_changed)
+        view.current_changed.connect(self._on_current_row_changed)
+        view.selection_count.connect(self.footer_controller.show_selection_count)
+        view.activated_row.connect(lambda _row: self.page_layout.open_or_enlarge_panel())
+        view.clicked.connect(lambda _index: self.page_layout.reopen_hidden_panel())
+        view.edit_requested.connect(lambda _row: self.edit_record())
+        view.remove_requested.connect(actions.archive)
+        scope = Qt.ShortcutContext
+        for part, context in ((view, scope.WidgetShortcut), (self.empty, scope.WindowShortcut)):
+            paste = QShortcut(QKeySequence("Ctrl+V"), part, context=context, autoRepeat=False)
+            paste.activated.connect(actions.paste_list)
+        view.menu_requested.connect(actions.show_menu)
+        view.columns_changed.connect(self.page_layout.on_columns_changed)
+        self.bulk.clear_requested.connect(self.footer_controller.deselect)
+        inspector.previous_requested.connect(lambda: view.step(-1))
+        inspector.next_requested.connect(lambda: view.step(1))
+        inspector.enlarge_requested.connect(self.page_layout.toggle_enlarged)
+        inspector.back_requested.connect(self._return_to_list)
+        inspector.closed.connect(self.page_layout.close_panel)
+        inspector.edit_requested.connect(self.edit_record)
+        inspector.email_requested.connect(lambda: actions.write_to(self.current_rows()))
+        inspector.address_clicked.connect(lambda: actions.write_to(self.current_rows(), by_email=True))
+        inspector.payment_requested.connect(actions.record_payment)
+        inspector.menu_requested.connect(lambda position: actions.show_menu(position, self.current_rows()))
+        inspector.add_contact_requested.connect(actions.add_contact)
+        inspector.contact_requested.connect(actions.edit_contact)
+        inspector.occasion_requested.connect(self._open_occasion)
+        inspector.message_requested.connect(lambda message: open_sent_message(self, self.context, message))
+        inspector.all_messages_requested.connect(self._show_all_messages)
+        inspector.copied.connect(lambda text: self.context.notify(_("Copied: {text}", text=text)))
+        self.split.layout_changed.connect(self.page_layout.update_layout)
+        self.context.feed.changed.connect(self._on_data_changed)
+
+    # Page interface, called by the main window
+
+    def activate(self) -> None:
+        """Focus the list, or the inspector if it covers the list. Do nothing while the editor is open."""
+        if not self.editing.is_open:
+            (self.inspector.panel if self.left.isHidden() else self.view).setFocus()
+
+    def search_field(self) -> SearchInput:
+        """Return the history's search if the enlarged inspector has the focus, otherwise the toolbar's."""
+        is_within = self.left.isHidden() or self.inspector.isAncestorOf(self.focusWidget() or self)
+        return self.inspector.journal if self.inspector.is_large and is_within else self.toolbar.search
+
+    def note_call(self) -> bool:
+        return self.note_actions.start_note()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        widgets: list[QWidget] = [self.toolbar, self.view if self.lists.currentIndex() == 0 else self.empty]
+        if self.split.is_panel_shown:
+            widgets.append(self.right)
+        return widgets
+
+    def new_record(self) -> None:
+        self.editing.open_new()
+
+    def edit_record(self) -> None:
+        """Edit the focused note or task, otherwise the current member."""
+        row = self.view.current_row()
+        if row is not None and not self.note_actions.edit_focused_item():
+            self.editing.open_edit(row.id)
+
+    def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return the current member's name and menu, or None without one or while editing."""
+        row = self.view.current_row()
+        return None if row is None or self.editing.is_open else (row.name, self.actions_.build_menu((row,)))
+
+    def export_records(self) -> None:
+        self.actions_.export_records(self.view.shown_rows())
+
+    def go_to(self, route: Route) -> None:
+        """Show the member, apply the filter or start the action that the route names."""
+        if not isinstance(route, MemberRoute):
+            self.page_layout.set_large(False)
+        match route:
+            case MemberRoute(party_id):
+                self.inspector.composer.warn_of_unsaved_note(party_id)
+                self.show_record(party_id)
+                self.note_actions.go_to(route)
+            case NewMemberRoute():
+                self.editing.open_prefilled(route)
+            case ApplicantsRoute():
+                self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
+            case UnreachableMembersRoute():
+                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "address"))
+            case UndatedMembersRoute():
+                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "founded_on"))
+            case PrintCardsRoute():
+                self.live.call_when_loaded(lambda: self.actions_.make_cards(self._selected_or_visible_rows()))
+            case PrintLabelsRoute():
+                self.live.call_when_loaded(lambda: self.actions_.make_labels(self._selected_or_visible_rows()))
+            case MessageListedMembersRoute():
+                self.live.call_when_loaded(lambda: self.actions_.write_to(self._selected_or_visible_rows()))
+            case DuplicatesRoute() | UnmergeRoute() | SavedListRoute() | NewSavedListRoute():
+                self.live.call_when_loaded(lambda: self.actions_.go_to(route))
+            case MembersRoute():
+                self.live.call_when_loaded(self.filtering.clear)
+
+    def _selected_or_visible_rows(self) -> tuple[MemberRow, ...]:
+        """Return the selected members if there are several, otherwise all visible ones."""
+        ticked = self.view.selected_rows()
+        return ticked if len(ticked) > 1 else self.view.shown_rows()
+
+    def show_record(self, record_id: int) -> None:
+        """Select a member and open the inspector at its top, clearing the filters if necessary."""
+        if (current := self.view.current_row()) is not None and current.id != record_id:
+            self.inspector.panel.scroller.verticalScrollBar().setValue(0)
+        if not self._is_loaded:
+            self._wanted_id = record_id
+            return
+        if self.view.select_id(record_id):
+            self.page_layout.open_panel_on_current_row()
+            return
+        self.filtering.clear()
+        row = next((member for member in self.model.rows if member.id == record_id), None)
+        if row is None:
+            self._wanted_id = record_id
+            self.load_members()
+            return
+        if not self.view.select_id(record_id):
+            self.toolbar.chips.choose(FORMER)
+            self.view.select_id(record_id)
+        self.page_layout.open_panel_on_current_row()
+
+    def on_escape(self) -> None:
+        """Handle Escape: dismiss the first of editor, enlarged inspector, search, selection and panel."""
+        if self.editing.is_open:
+            self.editing.close_keeping()
+        elif self.inspector.is_large:
+            self._return_to_list()
+        elif self.toolbar.search.text():
+            self.toolbar.search.clear()
+        elif len(self.view.selected_rows()) > 1:
+            self.footer_controller.deselect()
+        elif self.split.is_panel_shown:
+            self.page_layout.hide_panel_temporarily()
+
+    def _return_to_list(self) -> None:
+        if self.inspector.is_large:
+            self.page_layout.toggle_enlarged()
+        else:
+            self.view.setFocus()
+
+    def save_state(self) -> None:
+        """Save the state of the columns and the panel in the workstation's settings."""
+        self.page_layout.save()
+
+    # Loading
+
+    def load_members(self) -> None:
+        """Reload the member list in the background."""
+        self.live.set_query(partial(load_members_page, archived=self.filtering.is_archived), self._on_members_loaded)
+
+    def _on_members_loaded(self, data: MembersPageData) -> None:
+        first = not self._is_loaded
+        self._is_loaded = True
+        self.setting = data.setting
+        self.page_layout.update_custom_field_columns()
+        with self.note_actions.follow_merges(data.survivors):
+            self.model.replace(data.rows)
+        self.toolbar.set_territory(data.setting.territory)
+        self.filtering.refresh_filters(data.rows)
+        self.page_layout.update_layout(keeps_panel=not first)
+        wanted, self._wanted_id = data.survivors.get(self._wanted_id or 0, self._wanted_id), None
+        if wanted is not None and (self.filtering.is_archived or any(row.id == wanted for row in data.rows)):
+            self.show_record(wanted)  # leaves the archive view if necessary
+        elif wanted is not None:
+            self.context.notify(_("This record is not in the list of members."), kind="refused")
+        elif first and data.rows and self.view.current_row() is None and self.model.rowCount():
+            self.view.selectRow(0)
+        else:
+            current = self.view.current_row()
+            if current is not None and (self.member is None or self.member.detail.id != current.id):
+                self._record_timer.start()
+        self.show_pending_drafts()
+        self._on_visible_rows_changed()
+        if first and self.view.isVisible() and not self.inspector.isAncestorOf(self.window().focusWidget()):
+            self.view.setFocus()
+
+    def _on_data_changed(self, changes: Any) -> None:
+        if self.context.app is not None and changes.workstation == self.app.store.workstation:
+            self.footer_controller.saved_at = locale_formatting.format_time(
+                self.context.to_local_time(self.app.clock.now()).time()
+            )
+            self.refresh_counts()
+
+    def _on_current_row_changed(self, row: MemberRow | None) -> None:
+        self._update_position()
+        if row is None:
+            self.inspector.composer.set_party(None)
+            self._record_timer.stop()
+        else:
+            self.inspector.composer.set_party(row.id, row.name, is_archived=self.filtering.is_archived)
+            self.note_actions.apply_pending_route()
+            self._record_timer.start()
+
+    def load_current_record(self) -> None:
+        """Load the current member's full record for the inspector, without waiting for the debounce timer."""
+        self._record_timer.stop()
+        row = self.view.current_row()
+        if row is None:
+            return
+        wanted = row.id
+        self._live_record.set_query(
+            lambda app: app.overview.load_record(wanted), self._on_record_loaded, on_refused=_ignore_error
+        )
+
+    def _on_record_loaded(self, record: FullMemberRecord) -> None:
+        row, member = self.view.current_row(), record.overview
+        if row is None or row.id != member.detail.id:
+            return
+        self.member = member
+        self.inspector.set_record(record, self.setting)
+        self.show_pending_drafts()
+        self._update_position()
+        self.note_actions.apply_pending_route(record)
+
+    def current_rows(self) -> tuple[MemberRow, ...]:
+        """Return a tuple with the current row, or an empty tuple if there is none."""
+        row = self.view.current_row()
+        return (row,) if row is not None else ()
+
+    # Display
+
+    def _on_visible_rows_changed(self) -> None:
+        has_rows = self.model.rowCount() > 0
+        self.lists.setCurrentIndex(0 if has_rows or not self._is_loaded else 1)
+        if not has_rows and self._is_loaded:
+            update_members_empty_state(self)
+        self._update_position()
+        self._count_timer.start()
+
+    def _update_position(self) -> None:
+        index = self.view.currentIndex().row()
+        has_current = index >= 0 and self.model.rowCount() > 0
+        self.inspector.set_position(index + 1 if has_current else 0, self.model.shown_count() if has_current else 0)
+
+    # Called by the page's controllers and dialogs
+
+    def reload_and_show_record(self, record_id: int) -> None:
+        """Reload the list, then select the member that was just saved."""
+        self._wanted_id = record_id
+        self.live.reload()
+
+    def show_pending_drafts(self) -> None:
+        """List the displayed member's unsaved drafts in the inspector."""
+        self.inspector.unfinished.set_drafts(list_member_drafts(self))
+
+    def refresh_counts(self) -> None:
+        """Schedule an update of the counts in the footer and the chips."""
+        self._count_timer.start()
+
+    def _show_all_messages(self) -> None:
+        if self.member is not None:
+            open_member_messages(self, self.context, self.member.detail.id, self.member.detail.name)
+
+    def _open_occasion(self, row: AttendedRow) -> None:
+        self.context.go_to(EventRoute(row.id) if row.occasion is GatheringKind.EVENT else MeetingRoute(row.id))
+
+
+def _ignore_error(_error: object) -> None:
+    """Ignore the error of a record deleted meanwhile: the list refreshes by itself."""

@@ -1,0 +1,123 @@
+"""Provide the dialogs that change a member's state, readmit a member and record a headcount."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.members.commands import ChangeState, Readmit, SetHeadcount
+from secretariat.features.members.rules import ENDED, STATE_LABELS, list_next_states
+from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page import MembersPage
+
+DoneCallback = Callable[[], Any] | None
+
+
+def open_state_change_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+    """Open the dialog that changes a member's state as of a date, which may be in the future."""
+    app, today = page.app, page.setting.today
+    form = FormWidget()
+    possible = [(state, _(STATE_LABELS[state])) for state in list_next_states(row.kind, row.state)]
+    membership = page.member.detail.membership if page.member is not None and page.member.detail.id == row.id else None
+    if membership is not None and membership.scheduled_state is not None:
+        possible.append((row.state, _("{state}: nothing changes any more", state=_(STATE_LABELS[row.state]))))
+    states = ComboField([(None, _("To choose")), *possible])
+    form.add("state", _("New state"), states, 6, required=True)
+    form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: today), 6, required=True)
+    form.add(
+        "decided_by",
+        _("Decided by"),
+        QLineEdit(),
+        12,
+        help=_("Needed to strike off or to exclude: the body that the statutes name."),
+    )
+    form.add("reason", _("Reason"), QLineEdit(), 12)
+    owed = QCheckBox(_("Cancel the {amount} still owed", amount=format_money(row.balance, page.setting.currency)))
+    form.add("cancels_dues", _("Dues"), owed, 12)
+
+    def update_dues_field() -> None:
+        form.fields["cancels_dues"].setVisible(row.balance > 0 and states.value() in ENDED)
+
+    states.currentIndexChanged.connect(lambda _index: update_dues_field())
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Change the state of {name}", name=row.name),
+        subtitle=_("Now: {state}", state=_(STATE_LABELS[row.state])),
+        verb=_("Change state"),
+        size=QSize(640, 440),
+        make=lambda values: ChangeState(party_id=row.id, **values),
+        send=app.members.change_state,
+        then=then,
+        draft_name=f"state:{row.id}",
+    )
+    dialog.begin({"since": today, "state": None})
+    update_dues_field()
+    return dialog
+
+
+def open_readmission_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+    """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
+    app, setting = page.app, page.setting
+    form = FormWidget()
+    form.add(
+        "category_id",
+        _("Category"),
+        ComboField([(category.id, category.name) for category in setting.categories]),
+        6,
+        required=True,
+    )
+    form.add("college_id", _("College"), ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]), 6)
+    form.add("joined_on", _("Joined on"), DateEdit(DateTense.ENTRY, today=lambda: setting.today), 4, required=True)
+    form.add("admitted_by", _("Admitted by"), QLineEdit(), 8)
+    form.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 4)
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Readmit {name}", name=row.name),
+        subtitle=_("The record and its number {number} are kept; a new period begins.", number=row.number),
+        verb=_("Readmit"),
+        size=QSize(640, 400),
+        make=lambda values: Readmit(party_id=row.id, **values),
+        send=app.members.readmit,
+        then=then,
+        draft_name=f"readmission:{row.id}",
+    )
+    dialog.begin({"category_id": row.category_id, "college_id": row.college_id, "joined_on": setting.today})
+    return dialog
+
+
+def open_headcount_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+    """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
+    app, today = page.app, page.setting.today
+    form = FormWidget()
+    form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
+    form.add("counted_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: today), 6, required=True)
+    subtitle = "" if row.headcount is None else _("Known so far: {count}", count=row.headcount)
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Headcount of {name}", name=row.name),
+        subtitle=subtitle,
+        verb=_("Save"),
+        size=QSize(520, 260),
+        make=lambda values: SetHeadcount(party_id=row.id, **values),
+        send=app.members.set_headcount,
+        then=then,
+        draft_name=f"headcount:{row.id}",
+    )
+    dialog.begin({"counted_on": today})
+    return dialog

@@ -1,0 +1,5 @@
+"""Manage organisations and persons with their memberships, contacts and history."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(package=__name__, depends_on=("association",))

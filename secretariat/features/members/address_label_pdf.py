@@ -1,0 +1,89 @@
+"""Write address labels on pre-cut sheets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sized
+from dataclasses import dataclass
+
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.features.members.membership_card_pdf import draw_outlines
+from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.canvas import PdfCanvas
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
+from secretariat.pdf.logo import draw_demonstration_tag
+from secretariat.pdf.styles import MM
+from secretariat.pdf.text_wrapping import fit_line
+from secretariat.pdf.writer import NothingToPrintError, create_pdf
+
+_INNER_MARGIN = 3.0
+_SIZE = 9.0
+_PITCH = 4.1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddressLabel:
+    """Hold the normalised lines of one address. The first is printed semi-bold."""
+
+    lines: tuple[str, ...]
+
+
+def write_labels(
+    target: Target,
+    labels: Iterable[AddressLabel],
+    *,
+    author: str,
+    sheet: str = "L7160",
+    start_cell: int = 1,
+    offset_mm: tuple[float, float] = (0.0, 0.0),
+    outlines: bool = False,
+    is_demonstration: bool = False,
+    progress: Progress | None = None,
+    invariant: bool = False,
+) -> int:
+    """Write a PDF with one address label per cell from ``start_cell``, and return its page count.
+
+    Lines are 9 pt, shrunk or condensed to fit but never truncated. Raises the same errors as ``write_cards``.
+    """
+    label_sheet = get_label_sheet(sheet)
+    check_label_placement(label_sheet, start_cell, offset_mm)
+    total = len(labels) if isinstance(labels, Sized) else 0
+    with create_pdf(target, title=_("Address labels"), author=author, invariant=invariant) as pdf:
+        canvas, current, count = pdf.new_canvas(), 1, 0
+        if outlines:
+            draw_outlines(canvas, label_sheet, offset_mm)
+        for count, label in enumerate(labels, start=1):
+            page, x, y = locate_cell(label_sheet, count, start_cell)
+            if page != current:
+                pdf.add_page(canvas)
+                canvas, current = pdf.new_canvas(), page
+                if outlines:
+                    draw_outlines(canvas, label_sheet, offset_mm)
+            _draw_label(canvas, label_sheet, label, x + offset_mm[0], y + offset_mm[1], is_demonstration)
+            if progress is not None:
+                progress.update(count, total)
+        if not count:
+            raise NothingToPrintError
+        pdf.add_page(canvas)
+        return pdf.page_count
+
+
+def _draw_label(
+    canvas: PdfCanvas, sheet: LabelSheet, label: AddressLabel, x: float, y: float, is_demonstration: bool
+) -> None:
+    lines = [line for line in label.lines if line.strip()]
+    if not lines:
+        return
+    inner = min(_INNER_MARGIN, sheet.height / 8)
+    pitch = min(_PITCH, (sheet.height - 2 * inner) / len(lines))
+    size = min(_SIZE, pitch * MM * 0.85)
+    first = y + (sheet.height - pitch * len(lines)) / 2 + pitch / 2 + size * 0.12
+    for rank, text in enumerate(lines):
+        face = Face.REGULAR if rank else Face.SEMIBOLD
+        fitted = fit_line(text, face, (size, size * 0.89), sheet.width - 2 * inner)
+        canvas.tag(PARAGRAPH)
+        canvas.draw_spans(x + inner, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+    if is_demonstration:
+        draw_demonstration_tag(canvas, x=x + sheet.width - 1.0, y=y + 0.8, size=3.4, align="right")

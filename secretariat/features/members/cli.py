@@ -1,0 +1,41 @@
+"""Define the ``cards`` command, which prints the membership cards."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo
+from secretariat.core.i18n import _, ngettext
+
+
+def add_commands(commands: Any) -> None:
+    """Register ``cards``."""
+    cards = add_command(commands, "cards", print_cards, _("print the membership cards"))
+    cards.add_argument("target", metavar="TARGET.pdf")
+    cards.add_argument("--year", type=parse_year_argument, metavar="Y")
+    cards.add_argument("--sheet", default="C32011", metavar=_("REFERENCE"))
+    first_cell = _("first free cell of the first sheet")
+    cards.add_argument("--start", type=parse_positive_int, default=1, metavar="N", help=first_cell)
+
+
+def print_cards(context: CommandContext, arguments: Any) -> None:
+    """Write a year's membership cards as a PDF."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    printed = context.app.print_cards(
+        target, year=arguments.year, sheet=arguments.sheet, start_cell=arguments.start, progress=ConsoleProgress()
+    )
+    echo(
+        _(
+            "{cards}, {pages}: {file}",
+            cards=ngettext("{count} card", "{count} cards", printed.cards),
+            pages=ngettext("{count} page", "{count} pages", printed.pages),
+            file=target,
+        )
+    )

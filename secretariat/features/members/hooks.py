@@ -1,0 +1,37 @@
+"""Register what the members feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.members import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import MODELS, NOTICES
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.members import models
+
+    return [models]
+
+
+@NOTICES.implement(FEATURE, order=80)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.members.commit_hooks import build_members_notices
+
+    yield from build_members_notices(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.members import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("cards",), _add_commands), order=10)

@@ -1,0 +1,268 @@
+"""Parse the terms that files use for states, roles, party kinds, channels and countries."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from functools import cache
+from typing import TypeVar
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import normalize, split_words
+from secretariat.features.members.rules import (
+    CHANNEL_LABELS,
+    PARTY_KIND_LABELS,
+    ROLE_LABELS,
+    STATE_LABELS,
+    Channel,
+    ContactRoleKind,
+    PartyKind,
+    State,
+)
+
+_OWING = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle|a jour)|relanc|retard|\ba (?:payer|regler)")
+_STATE_PATTERNS = (
+    (re.compile(r"\bdecede"), State.DECEASED),
+    (re.compile(r"\bradie"), State.STRUCK_OFF),
+    (re.compile(r"\bexclu"), State.EXCLUDED),
+    (re.compile(r"demission|^ancien(?:ne)?s?(?: (?:membre|adherent)e?s?)?(?:$| ?\()"), State.RESIGNED),
+    (re.compile(r"^(?:(?:parti|sorti)e?s?\b|inacti)"), State.RESIGNED),
+    (re.compile(r"^candidat"), State.CANDIDATE),
+    (re.compile(r"^prospect"), State.PROSPECT),
+)
+_ENDED_ON = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
+_GONE = re.compile(r"decede|radie|exclue?\b|demission")
+STATUS_HEADERS = ("statut", "etat", "situation", "actif")
+"""Normalized headers of columns whose cells may, among other things, mark a member as having left."""
+
+W = TypeVar("W")
+_MEMBER_PREFIX = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
+_DUES_STATUSES = frozenset(("a regler", "en retard", "exempte", "non appele", "partiel"))
+_KINDS_OF_MEMBERS = frozenset(
+    (
+        "associe",
+        "benevole",
+        "bienfaiteur",
+        "couple",
+        "donateur",
+        "etudiant",
+        "famille",
+        "fondateur",
+        "honneur",
+        "honoraire",
+        "individuel",
+        "partenaire",
+        "soutien",
+        "sympathisant",
+        "titulaire",
+    )
+)
+
+_STATES = {
+    "actif": State.ACTIVE,
+    "active": State.ACTIVE,
+    "a jour": State.ACTIVE,
+    "adherent": State.ACTIVE,
+    "adherente": State.ACTIVE,
+    "membre": State.ACTIVE,
+    "valide": State.ACTIVE,
+    "en cours": State.ACTIVE,
+    "prospect": State.PROSPECT,
+    "non adherent": State.PROSPECT,
+    "candidat": State.CANDIDATE,
+    "candidate": State.CANDIDATE,
+    "en attente": State.CANDIDATE,
+    "pending": State.CANDIDATE,
+    "aktiv": State.ACTIVE,
+    "suspendu": State.SUSPENDED,
+    "suspendue": State.SUSPENDED,
+    "demissionnaire": State.RESIGNED,
+    "demission": State.RESIGNED,
+    "ancien": State.RESIGNED,
+    "ancien adherent": State.RESIGNED,
+    "ancien membre": State.RESIGNED,
+    "inactif": State.RESIGNED,
+    "parti": State.RESIGNED,
+    "sorti": State.RESIGNED,
+    "radie": State.STRUCK_OFF,
+    "radiee": State.STRUCK_OFF,
+    "radiation": State.STRUCK_OFF,
+    "exclu": State.EXCLUDED,
+    "exclue": State.EXCLUDED,
+    "dissous": State.DISSOLVED,
+    "dissoute": State.DISSOLVED,
+    "liquidation": State.DISSOLVED,
+    "ferme": State.DISSOLVED,
+    "fermee": State.DISSOLVED,
+    "cessee": State.DISSOLVED,
+    "inactive": State.RESIGNED,
+    "decede": State.DECEASED,
+    "decedee": State.DECEASED,
+    "deces": State.DECEASED,
+}
+_ROLES = {
+    "titulaire": ContactRoleKind.REPRESENTATIVE,
+    "representant": ContactRoleKind.REPRESENTATIVE,
+    "suppleant": ContactRoleKind.ALTERNATE,
+    "suppleante": ContactRoleKind.ALTERNATE,
+    "facturation": ContactRoleKind.INVOICING,
+    "comptabilite": ContactRoleKind.INVOICING,
+    "convocations": ContactRoleKind.CONVOCATIONS,
+    "communication": ContactRoleKind.COMMUNICATION,
+}
+_KINDS = {
+    "mor": PartyKind.ORGANISATION,
+    "company": PartyKind.ORGANISATION,
+    "phy": PartyKind.PERSON,
+    "person": PartyKind.PERSON,
+    "individual": PartyKind.PERSON,
+    "organization": PartyKind.ORGANISATION,
+    "organisation": PartyKind.ORGANISATION,
+    "personne morale": PartyKind.ORGANISATION,
+    "entreprise": PartyKind.ORGANISATION,
+    "societe": PartyKind.ORGANISATION,
+    "morale": PartyKind.ORGANISATION,
+    "association": PartyKind.ORGANISATION,
+    "personne": PartyKind.PERSON,
+    "personne physique": PartyKind.PERSON,
+    "physique": PartyKind.PERSON,
+    "particulier": PartyKind.PERSON,
+    "individu": PartyKind.PERSON,
+}
+_CHANNELS = {
+    "e-mail": Channel.EMAIL,
+    "email": Channel.EMAIL,
+    "mail": Channel.EMAIL,
+    "courriel": Channel.EMAIL,
+    "courrier": Channel.PAPER,
+    "papier": Channel.PAPER,
+    "poste": Channel.PAPER,
+    "lettre": Channel.PAPER,
+    **dict.fromkeys(("lettre recommandee", "courrier recommande", "lrar", "lr/ar", "rar"), Channel.REGISTERED),
+}
+CANCELLED = frozenset(
+    (
+        "annule",
+        "annulee",
+        "cancelled",
+        "canceled",
+        "rembourse",
+        "remboursee",
+        "refunded",
+        "refuse",
+        "refusee",
+        "refused",
+        "contestation",
+        "conteste",
+        "echoue",
+        "abandonne",
+        "en attente de paiement",
+        "en attente",
+        "pending",
+    )
+)
+
+_COUNTRIES = {
+    "FRA": "FR",
+    "BEL": "BE",
+    "CHE": "CH",
+    "LUX": "LU",
+    "MCO": "MC",
+    "NCL": "NC",
+    "PYF": "PF",
+    "DEU": "DE",
+    "ESP": "ES",
+    "ITA": "IT",
+    "GBR": "GB",
+    "PRT": "PT",
+    "NLD": "NL",
+    "CAN": "CA",
+    "USA": "US",
+    "UNITED STATES OF AMERICA": "US",
+    "UK": "GB",
+    "ANGLETERRE": "GB",
+    "HOLLANDE": "NL",
+}
+
+
+def parse_member_state(text: str) -> State | None:
+    """Parse a membership state such as « Actif », « Ancien adhérent » or « Membre radié »; None if unknown."""
+    label = text.partition(" - ")[0]
+    return _parse_choice(label, STATE_LABELS, _STATES) or _parse_choice(
+        _MEMBER_PREFIX.sub("", label), STATE_LABELS, _STATES
+    )
+
+
+def is_member_category(text: str) -> bool:
+    """Return whether a text is a member category, such as « Membre bienfaiteur », rather than a state."""
+    return (
+        bool(_MEMBER_PREFIX.match(text) or _KINDS_OF_MEMBERS.intersection(split_words(text)))
+        and parse_member_state(text) is None
+    )
+
+
+def are_dues_statuses(cells: Sequence[str]) -> bool:
+    """Return whether a column holds this program's computed dues statuses, which cannot be imported."""
+    others = {normalize(cell) for cell in cells if parse_member_state(cell) is None}
+    return bool(others) and others <= _DUES_STATUSES
+
+
+def parse_party_kind(text: str) -> PartyKind | None:
+    return _parse_choice(text, PARTY_KIND_LABELS, _KINDS)
+
+
+def parse_channel(text: str) -> Channel | None:
+    return _parse_choice(text, CHANNEL_LABELS, _CHANNELS)
+
+
+def parse_contact_roles(text: str) -> tuple[ContactRoleKind, ...] | None:
+    """Parse the roles in a cell such as « Titulaire, facturation ». Return None if any is unknown."""
+    parsed = [_parse_choice(part, ROLE_LABELS, _ROLES) for part in re.split(r"[,;/+]", text) if part.strip()]
+    roles = [role for role in parsed if role is not None]
+    return tuple(roles) if len(roles) == len(parsed) else None
+
+
+def is_unpaid_section(title: str) -> bool:
+    """Return whether a section title marks amounts as owed rather than paid: « Impayés », « À relancer »."""
+    return bool(_OWING.search(normalize(title)))
+
+
+def infer_state_from_remark(text: str) -> State | None:
+    """Return the state implied by a title or remark such as « ANCIENS MEMBRES » or « décédé en mai », or None."""
+    return next((state for pattern, state in _STATE_PATTERNS if pattern.search(normalize(text))), None)
+
+
+def infer_state_from_cell(title: str, cell: str) -> State | None:
+    """Return the state implied by a cell under a header like « Statut », « Actif » or « Décédé le », or None."""
+    header, value = normalize(title), normalize(cell)
+    is_no = value in ("non", "n", "0", "faux", "no")
+    if header in STATUS_HEADERS:  # here « Ancien » may mean a renewal, and « Inactif » unemployed
+        return (
+            State.RESIGNED
+            if is_no and header == "actif"
+            else infer_state_from_remark(cell)
+            if _GONE.match(value)
+            else None
+        )
+    return infer_state_from_remark(title) if value and not is_no and _ENDED_ON.fullmatch(header) else None
+
+
+def parse_country(text: str) -> str:
+    """Return the ISO code of a country in any spelling, or the text itself if it is unknown."""
+    from secretariat.core.postal_addresses import parse_country_code
+
+    typed = text.strip()
+    return _COUNTRIES.get(typed.upper()) or parse_country_code(typed)
+
+
+def _parse_choice(text: str, labels: Mapping[W, str], synonyms: Mapping[str, W]) -> W | None:
+    typed = normalize(text)
+    for choice, label in labels.items():
+        if typed in (_normalize_cached(label), normalize(_(label))) or typed == str(choice):
+            return choice
+    return synonyms.get(typed)
+
+
+@cache
+def _normalize_cached(text: str) -> str:
+    return normalize(text)

@@ -1,0 +1,252 @@
+"""Load the stored values and manual edits of the members that an import may change, by import field."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
+from secretariat.features.members import queries
+from secretariat.features.members.importing.importable_fields import BY_KEY, get_base_field
+from secretariat.features.members.models import (
+    Category,
+    College,
+    CompetenceDomain,
+    Contact,
+    Headcount,
+    Membership,
+    Party,
+    PartyAddress,
+    PartyDomain,
+)
+from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules import (
+    CHANNEL_LABELS,
+    PARTY_KIND_LABELS,
+    ROLE_LABELS,
+    STATE_LABELS,
+    Channel,
+    ContactRoleKind,
+    PartyKind,
+    State,
+)
+from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.name_parsing import FullName
+
+MAX_IDS_IN_QUERY = 900
+"""Largest number of members that are queried by id."""
+
+PARTY_FIELDS = ("kind", *PARTY_FACTS)
+MEMBERSHIP_FIELDS = tuple(column.name for column in Membership.__table__.columns if column.name in BY_KEY)
+
+
+@dataclass(slots=True, kw_only=True)
+class ExistingMember:
+    """Hold a stored member: ``values`` by field key, contacts, and headcounts by date."""
+
+    party_id: int
+    version: int
+    membership_version: int
+    values: dict[str, Any]
+    parent_id: int | None = None
+    is_departement_manual: bool = False
+    former_names: tuple[str, ...] = ()
+    contacts: list[ContactRow] = field(default_factory=list)
+    headcounts: dict[date, int] = field(default_factory=dict)
+
+
+def load_existing_members(session: Session, party_ids: Collection[int] | None, on: date) -> dict[int, ExistingMember]:
+    """Load members by party id with at most nine statements. None loads all of them, in list order."""
+    if party_ids is not None and not party_ids:
+        return {}
+    members = {row.party_id: row for row in _iter_members(session, party_ids)}
+    ids = list(members)
+    if not ids:
+        return {}
+    parents = {member.parent_id for member in members.values() if member.parent_id}
+    names = {row.id: row.name for row in _execute_for_ids(session, select(Party.id, Party.name), Party.id, parents)}
+    for member in members.values():
+        if member.parent_id:
+            member.values["parent"] = names.get(member.parent_id, "")
+    headcounts = select(Headcount.party_id, Headcount.counted_on, Headcount.count)
+    for row in _execute_for_ids(session, headcounts, Headcount.party_id, ids):
+        if row.party_id in members:
+            members[row.party_id].headcounts[row.counted_on] = row.count
+    for member in members.values():
+        if member.headcounts:
+            latest = max(member.headcounts)
+            member.values["headcount"], member.values["headcount_on"] = member.headcounts[latest], latest
+    tags: dict[int, list[str]] = defaultdict(list)
+    query = (
+        select(PartyDomain.party_id, CompetenceDomain.name)
+        .join(CompetenceDomain, CompetenceDomain.id == PartyDomain.domain_id)
+        .order_by(CompetenceDomain.folded_name)
+    )
+    for row in _execute_for_ids(session, query, PartyDomain.party_id, ids):
+        tags[row.party_id].append(row.name)
+    for party_id, member in members.items():
+        member.values["domains"] = tuple(tags.get(party_id, ()))
+    for row in _execute_for_ids(session, select(PartyAddress), PartyAddress.party_id, ids):
+        address = row[0]
+        if address.party_id in members:
+            values = members[address.party_id].values
+            values.update({f"{address.kind.value}.{name}": getattr(address, name) for name in ADDRESS_FACTS})
+    _attach_contacts(session, members, on)
+    return members
+
+
+class ManualEdits(NamedTuple):
+    """Hold the manual edits of one field, oldest first: the values replaced and the values typed."""
+
+    replaced: list[Any]
+    typed: list[Any]
+
+
+ManualEditsByParty = Mapping[int, Mapping[str, ManualEdits]]
+
+
+def load_manual_edits(session: Session) -> ManualEditsByParty:
+    """Load from the journal the edits made by hand rather than by imports, by party id and field."""
+    edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
+    groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
+    entry, change = journal_entry.c, journal_change.c
+    is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
+    for kind, owner in (
+        (Party, Party.id),
+        (Membership, Membership.party_id),
+        (Headcount, Headcount.party_id),
+        (Contact, Contact.person_id),
+    ):
+        operations = ("update", "insert") if kind is Headcount else ("update",)  # a new count replaces the last
+        query = (
+            select(owner, change.before, change.after)
+            .join(journal_change, (change.table_name == kind.__tablename__) & (change.first_id == kind.id))
+            .join(journal_entry, entry.id == change.entry_id)
+            .where(change.operation.in_(operations), is_typed)
+            .order_by(entry.id)
+        )
+        for party_id, *snapshots in session.execute(query).all():
+            for index, snapshot in enumerate(snapshots):
+                for name, value in (unpack_row_values(snapshot) or {}).items():
+                    if name in groups and value:
+                        value = getattr(session.get(groups[name], value), "name", value)
+                    edits[party_id][name.removesuffix("_id")][index].append(value)
+    for party_id, name, value in _iter_form_entered_values(session):
+        edits[party_id].setdefault(name, ManualEdits([None], [value]))
+    return edits
+
+
+def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]]:
+    """Yield ``(party id, field, value)`` for members created in the form.
+
+    Only addresses, identifiers and headcounts that have not changed since are included.
+    """
+    entry, change = journal_entry.c, journal_change.c
+    joined = journal_change.join(journal_entry, entry.id == change.entry_id)
+    by_hand = entry.message.in_((ADDED_BY_HAND, PROSPECT_ADDED))
+    created_ids = select(change.first_id).select_from(joined).where(by_hand, entry.kind == "do")
+    of_party = change.table_name == Party.__tablename__
+    later = select(change.first_id, change.after).where(of_party, change.operation == "update")
+    parties = created_ids.where(of_party)
+    changed = {
+        (id_, name)
+        for id_, after in session.execute(later.where(change.first_id.in_(parties)))
+        for name in unpack_row_values(after) or ()
+    }
+    checked = (key for key in PARTY_FACTS if key in BY_KEY and BY_KEY[key].shape and key not in FullName._fields)
+    names = [key for key in dict.fromkeys((*checked, *ADDRESS_FACTS)) if key != "country" and key in PARTY_FACTS]
+    columns = select(Party.id, *(getattr(Party, name) for name in names))
+    for id_, *values in session.execute(columns.where(Party.id.in_(parties))):
+        pairs = zip(names, values, strict=True)
+        yield from ((id_, name, value) for name, value in pairs if value and (id_, name) not in changed)
+    counted = Headcount.id.in_(created_ids.where(change.table_name == Headcount.__tablename__)) & (
+        Headcount.version == 1
+    )
+    for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
+        yield id_, Headcount.count.key, count
+
+
+def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterable[ExistingMember]:
+    columns = [getattr(Party, name) for name in PARTY_FIELDS]
+    of_membership = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
+    query: Any = (
+        queries.select_current_memberships(
+            *columns,
+            *of_membership,
+            Party.id.label("party_id"),
+            Party.version.label("party_version"),
+            Party.parent_id,
+            Party.is_departement_manual,
+            Membership.version.label("membership_version"),
+            Category.name.label("category"),
+            College.name.label("college"),
+        )
+        .join(Party, Party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .join(College, College.id == Membership.college_id, isouter=True)
+        .order_by(Party.sort_key, Party.id)
+    )
+    wanted = None if party_ids is None else set(party_ids)
+    rows: Iterable[Any] = (
+        session.execute(query) if wanted is None else _execute_for_ids(session, query, Party.id, wanted)
+    )
+    names, former = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS), queries.load_former_names(session)
+    for row in rows:
+        if wanted is not None and row.party_id not in wanted:
+            continue
+        values = dict(zip(names, row, strict=False))
+        values["category"], values["college"] = row.category, row.college or ""
+        yield ExistingMember(
+            party_id=row.party_id,
+            version=row.party_version,
+            membership_version=row.membership_version,
+            values=values,
+            parent_id=row.parent_id,
+            is_departement_manual=row.is_departement_manual,
+            former_names=former.get(row.party_id, ()),
+        )
+
+
+def _attach_contacts(session: Session, members: dict[int, ExistingMember], on: date) -> None:
+    ids = None if len(members) > MAX_IDS_IN_QUERY else list(members)
+    for row in queries.load_contacts(session, on, organisation_ids=ids):
+        if row.organisation_id in members and row.is_present(on):
+            members[row.organisation_id].contacts.append(row)
+
+
+def _execute_for_ids(
+    session: Session, query: Any, column: InstrumentedAttribute[Any], ids: Collection[int]
+) -> Iterable[Any]:
+    """Run a query filtered by ``ids`` if they are few, else unfiltered; the caller then skips extra rows."""
+    return session.execute(query.where(column.in_(ids)) if len(ids) <= MAX_IDS_IN_QUERY else query)
+
+
+def format_field_value(key: str, value: Any) -> str:
+    """Format the value of an import field for display."""
+    if value is None or value == "":
+        return ""
+    if isinstance(value, date):
+        return locale_formatting.format_short_date(value)
+    if isinstance(value, State):
+        return _(STATE_LABELS[value])
+    if isinstance(value, Channel):
+        return _(CHANNEL_LABELS[value])
+    if isinstance(value, PartyKind):
+        return _(PARTY_KIND_LABELS[value])
+    if isinstance(value, (int, Decimal)):
+        return locale_formatting.format_number(value)
+    if isinstance(value, dict):
+        return locale_formatting.format_list([f"{title} : {text}" for title, text in value.items()])
+    if isinstance(value, tuple):
+        return ", ".join(_(ROLE_LABELS[item]) if isinstance(item, ContactRoleKind) else str(item) for item in value)
+    return get_base_field(key).write(value)

@@ -1,0 +1,307 @@
+"""Compare an imported line with its existing member, field by field, to find the changes to preview."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import find_communes, matches_any_town
+from secretariat.core.text_normalization import name_key, normalize
+from secretariat.features.members.importing.address_parsing import FRENCH_COUNTRY_CODES
+from secretariat.features.members.importing.contact_comparison import (
+    compare_contact,
+    move_details_to_contact,
+    report_representative_change,
+)
+from secretariat.features.members.importing.existing_member_values import (
+    MEMBERSHIP_FIELDS,
+    ExistingMember,
+    ManualEdits,
+    ManualEditsByParty,
+    format_field_value,
+)
+from secretariat.features.members.importing.importable_fields import ADDRESS, BY_KEY
+from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
+from secretariat.features.members.importing.repeated_lines import is_same_value
+from secretariat.features.members.importing.rows import Difference
+from secretariat.features.members.importing.updates_keeping_manual_edits import (
+    APPEND_ONLY_KEYS,
+    GROUP_KEYS,
+    MemberImportUpdate,
+    is_equivalent_value,
+)
+from secretariat.features.members.models import Headcount
+from secretariat.features.members.rules import ENDED, STATE_LABELS, TRANSITIONS, ContactRoleKind, State
+from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
+from secretariat.features.members.rules.field_definitions_and_defaults import (
+    ADDRESS_FACTS,
+    CONTACT_DETAIL,
+    LOCATION,
+    MEMBERSHIP_FACTS,
+    PARTY_FACTS,
+    PERSONAL_ID,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
+from secretariat.features.members.rules.name_parsing import FullName
+
+_ADDRESS = tuple(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)
+_WITH_STREET = ("building", "locality")
+_PLAIN = tuple(
+    key
+    for key in BY_KEY
+    if key in (*PARTY_FACTS, *MEMBERSHIP_FACTS, *GROUP_KEYS, "parent") and key not in APPEND_ONLY_KEYS
+)
+_LIFECYCLE_KEYS = frozenset(MEMBERSHIP_FIELDS) - {*MEMBERSHIP_FACTS}
+# Dates of one-time events: an import may fill them in but never changes them.
+_WRITE_ONCE_KEYS = frozenset(("joined_on", "admitted_on"))
+_NAME_KEYS = frozenset(("name", *FullName._fields))
+
+
+def compare_with_member(
+    draft: MemberImportDraft,
+    current: ExistingMember,
+    today: date,
+    *,
+    with_roles: bool,
+    only_fills: bool = False,
+    keeps_name: bool = False,
+    reaches_contacts: bool = True,
+    hands: ManualEditsByParty | None = None,
+    imported_hashes: str = "",
+    is_right: bool = False,
+) -> MemberImportUpdate:
+    """Compute the changes that an imported line makes to a member. An empty cell never erases a value.
+
+    Args:
+        with_roles: The file has contact roles; otherwise a line's roles apply only to new members.
+        only_fills: Fill only empty fields, because a file imported again predates later corrections.
+        keeps_name: Keep the stored name, for a line whose name is only similar.
+        reaches_contacts: Contacts have their own e-mail and phone columns; otherwise the line's may be theirs.
+        hands: Edits made by hand, which the import does not undo.
+        said: Hashes of the values given by earlier imports, which are not applied again.
+        is_right: The user chose the file's values over those two protections.
+    """
+    change = MemberImportUpdate(current, only_fills, hands or {}, imported_hashes, is_right)
+    values, stored = draft.values, current.values
+    if not reaches_contacts and values.get("contacts"):
+        values = move_details_to_contact(values, change)
+    is_old_name = keeps_name or draft.match_key in map(name_key, current.former_names)
+    is_other_kind = draft.kind is not stored["kind"]
+    protected_keys = _find_protected_address_keys(change, values)
+    for key in _PLAIN:
+        after = values.get(key)
+        if after is None or after == "" or key in protected_keys or (is_other_kind and key in _NAME_KEYS):
+            continue
+        before = stored.get(key)
+        if after == before or is_equivalent_value(key, before, after) or (is_old_name and key.endswith("name")):
+            continue
+        if key == "joined_on" and draft.is_ordered and not before:
+            change.warnings.append(_("The day of the order stands for the day of joining, which was not known."))
+        if not (before and key in _WRITE_ONCE_KEYS):
+            change.set_value(key, before, after)
+        elif not draft.is_ordered or after < before:
+            change.warnings.append(
+                _(
+                    "{field}: {before} stays, the file says {after}. To correct it, open the member’s record.",
+                    field=BY_KEY[key].label,
+                    before=format_field_value(key, before),
+                    after=format_field_value(key, after),
+                )
+            )
+    if not any(values.get(key) and key not in change.values for key in (*_WITH_STREET, "postcode")):
+        _clear_old_address_parts(change)
+    if is_other_kind and draft.match_key != name_key(stored["name"]):
+        change.warnings.append(_("Organisation and person are not exchanged: this stays as it is."))
+    _compare_appended_fields(change, values)
+    _compare_headcount(change, values, today)
+    if not draft.has_left:
+        _compare_state(change, values, today)
+    elif stored["state"] not in (None, values["state"], *ENDED) and not values.get("left_on"):
+        change.warnings.append(_format_state_warning(stored["state"], values["state"]))
+    _warn_ignored_state_dates(change, values)
+    _compare_addresses(change, values)
+    contacts = values.get("contacts", ())
+    if with_roles and sum(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in contacts) > 1:
+        with_roles = False
+        change.warnings.append(
+            _(
+                "“{name}” has one representative at a time: keep one and make the other the alternate.",
+                name=stored["name"],
+            )
+        )
+    for contact in contacts:
+        compare_contact(change, contact, with_roles)
+    report_representative_change(change, contacts)
+    return change
+
+
+def describe_new_member(draft: MemberImportDraft, today: date) -> list[Difference]:
+    """List the values of a line for a new member, as differences from an empty record."""
+    lifecycle = {key: value for key, value in draft.values.items() if key in _LIFECYCLE_KEYS}
+    empty_member = ExistingMember(
+        party_id=0, version=0, membership_version=0, values={"kind": draft.kind, "state": None, **lifecycle}
+    )
+    change = compare_with_member(draft, empty_member, today, with_roles=True)
+    for key, value in lifecycle.items():
+        change.set_value(key, None, value)
+    return change.differences
+
+
+def iter_match_evidence(values: Mapping[str, Any], stored: Mapping[str, Any]) -> Iterator[tuple[bool, str]]:
+    """Yield ``(is equal, description)`` for each identifying field that both a line and a member have."""
+    for key in list_fields_tagged(REGISTRY_ID, PERSONAL_ID, CONTACT_DETAIL, LOCATION):
+        if values.get(key) and stored.get(key):
+            is_equal = is_equivalent_value(key, stored[key], values[key]) or is_same_value(
+                key, values[key], stored[key]
+            )
+            message_values = {"field": BY_KEY[key].label, "value": format_field_value(key, stored[key])}
+            yield (
+                is_equal,
+                _("{field}: {value}", **message_values)
+                if is_equal
+                else _("{field} on the record: {value}", **message_values),
+            )
+
+
+def _find_protected_address_keys(change: MemberImportUpdate, values: Mapping[str, Any]) -> Sequence[str]:
+    """Return all address keys if a manual edit protects one of them, since a half-updated address is wrong."""
+    stored = change.current.values
+    if not change.manual_edits.get(change.current.party_id):
+        return ()
+    trial = replace(change, values={}, differences=[], warnings=[])
+    for key in _ADDRESS:
+        if values.get(key) and not is_equivalent_value(key, stored.get(key), values[key]):
+            trial.set_value(key, stored.get(key), values[key])
+    if not trial.is_held:
+        return ()
+    change.is_held = True
+    change.warnings += trial.warnings
+    return _ADDRESS
+
+
+def _clear_old_address_parts(change: MemberImportUpdate) -> None:
+    """Clear the building, locality or postcode that belonged to the previous address."""
+    stored, new = change.current.values, change.values
+    has_moved = any(key in new and stored.get(key) for key in ("postcode", "city"))
+    for key in _WITH_STREET if has_moved and "street" in new else ():
+        if stored.get(key) and key not in new:
+            change.set_value(key, stored[key], "")
+    towns = find_communes(stored.get("postcode") or "") if stored.get("country") in FRENCH_COUNTRY_CODES else ()
+    if towns and "city" in new and "postcode" not in new and not matches_any_town(new["city"], towns):
+        change.set_value("postcode", stored["postcode"], "")
+        change.warnings.append(_("Another town, and nothing else of the address: complete it on the record."))
+
+
+def _compare_extra(change: MemberImportUpdate, imported: Mapping[str, Any]) -> None:
+    stored = dict(change.current.values.get("extra") or {})
+    extra_edits = change.get_manual_edits(change.current.party_id, "extra")
+    for title, after in imported.items():
+        before, label = stored.get(title), get_extra_title(title)
+        if before is not None and (change.only_fills or format_extra_value(before) == format_extra_value(after)):
+            continue
+        pairs = zip(*extra_edits, strict=True) if extra_edits else ()
+        edits = [(old.get(title), new.get(title)) for old, new in pairs if old.get(title) != new.get(title)]
+        manual_edits = ManualEdits([old for old, _new in edits], [new for _old, new in edits]) if edits else None
+        if not change.yields_to_manual_edit(manual_edits, "extra", label, before, after):
+            change.values["extra"] = change.values.get("extra", stored) | {title: after}
+            before_text = "" if before is None else format_extra_value(before)
+            change.differences.append(Difference(label=label, before=before_text, after=format_extra_value(after)))
+
+
+def _compare_appended_fields(change: MemberImportUpdate, values: dict[str, Any]) -> None:
+    stored = change.current.values
+    before = stored.get("notes") or ""
+    manual_edits = change.get_manual_edits(change.current.party_id, "notes")
+    note_history = (before, *filter(None, manual_edits.replaced if manual_edits else ()))
+    seen_lines = {normalize(line) for text in note_history for line in text.splitlines()}
+    new_lines = [
+        line for line in values.get("notes", "").splitlines() if normalize(line) and normalize(line) not in seen_lines
+    ]
+    if new_lines:
+        change.set_value(
+            "notes",
+            before,
+            "\n".join([before, *new_lines]) if before else "\n".join(new_lines),
+            added=" · ".join(new_lines),
+        )
+    _compare_extra(change, values.get("extra", {}))
+    tags = tuple(stored.get("domains", ()))
+    folded = {normalize(tag) for tag in tags}
+    imported_tags = values.get("domains", ())
+    added = tuple(
+        tag for tag in imported_tags if normalize(tag) not in folded and not change.was_imported("domains", tag)
+    )
+    if added:
+        change.set_value("domains", tags, tags + added)
+
+
+def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], today: date) -> None:
+    count = values.get("headcount")
+    if count is None:
+        return
+    on = values.get("headcount_on")
+    before = change.current.headcounts.get(on) if on else change.current.values.get("headcount")
+    manual_edits = change.get_manual_edits(change.current.party_id, Headcount.count.key)
+    if manual_edits is not None:
+        counted = change.current.headcounts
+        older = [] if on else [counted[day] for day in sorted(counted)[:-1]]
+        manual_edits = (
+            ManualEdits(replaced, manual_edits.typed) if (replaced := [*older, *manual_edits.replaced]) else None
+        )
+    if before != count and not change.yields_to_manual_edit(
+        manual_edits, "headcount", BY_KEY["headcount"].label, before, count
+    ):
+        change.set_value("headcount", before, count)
+        change.values["headcount_on"] = on or today
+
+
+def _compare_state(change: MemberImportUpdate, values: dict[str, Any], today: date) -> None:
+    after = values.get("state")
+    before = change.current.values["state"]
+    if after is None or after is before or change.was_imported("state", after):
+        return
+    if after not in TRANSITIONS[before]:
+        change.warnings.append(_format_state_warning(before, after))
+        return
+    since = values.get("state_since") or values.get("left_on") or today
+    latest = change.current.values.get("state_since")
+    change.set_value("state", before, after)
+    change.values["state_since"] = max(since, latest) if latest else since
+
+
+def _format_state_warning(before: State, after: State) -> str:
+    return _(
+        "“{now}” here, “{then}” in the list: no list makes this change. Open the member’s record for it.",
+        now=_(STATE_LABELS[before]),
+        then=_(STATE_LABELS[after]),
+    )
+
+
+def _warn_ignored_state_dates(change: MemberImportUpdate, values: dict[str, Any]) -> None:
+    """Warn about state dates that differ, because they are imported only together with a state change."""
+    for key in ("left_on", "state_since"):
+        day = values.get(key)
+        if day and "state" not in change.values and day != change.current.values.get(key):
+            change.warnings.append(
+                _(
+                    "{field}: {value} is not taken without a change of state. Open the member’s record for it.",
+                    field=BY_KEY[key].label,
+                    value=format_field_value(key, day),
+                )
+            )
+
+
+def _compare_addresses(change: MemberImportUpdate, values: dict[str, Any]) -> None:
+    for address in values.get("addresses", ()):
+        for name in ADDRESS_FACTS:
+            key = f"{address.kind.value}.{name}"
+            after, before = getattr(address, name), change.current.values.get(key, "")
+            is_new = (
+                after and normalize(after) != normalize(before) and not change.was_imported(address.kind, name, after)
+            )
+            if is_new and (after, before, name) != ("FR", "", "country"):
+                change.set_value(key, before, after)

@@ -1,0 +1,221 @@
+"""Read a file of members, preview the effect of each line, and import it as one undoable action."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from collections.abc import Mapping as Dictionary
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.importing import column_mapping as mappings
+from secretariat.features.members.importing.column_mapping import MemberColumnMapping, compute_layout_signature
+from secretariat.features.members.importing.exact_matching import MERGED_LINES_KEY
+from secretariat.features.members.importing.helloasso_orders_to_members import convert_orders_to_members
+from secretariat.features.members.importing.imported_value_hashes import IMPORTED_HASHES_KEY
+from secretariat.features.members.importing.importer import DuesReader, MemberImporter
+from secretariat.features.members.importing.rows import (
+    ImportMembers,
+    ImportReport,
+    MemberImportAction,
+    MemberImportSource,
+)
+from secretariat.features.members.importing.vcard_to_table import build_vcard_table
+from secretariat.features.members.models import ImportMapping
+from secretariat.features.members.queries.custom_fields import load_extra_fields
+from secretariat.features.members.rules.errors import TicketListError
+from secretariat.formats.sandboxed_readers import open_list_file
+
+_MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported again
+
+
+class MemberImportService:
+    """Read files of members and import them atomically, as one step."""
+
+    def __init__(self, store: Store, *, dues: DuesReader, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:
+        self._store = store
+        self._dues, self._are_of_tickets = dues, are_of_tickets
+
+    @pause_gc()
+    def read_source(
+        self,
+        path: Path | bytes,
+        *,
+        encoding: str | None = None,
+        delimiter: str | None = None,
+        sheet: str | None = None,
+        has_header: bool | None = None,
+        payers: tuple[str, ...] = (),
+        progress: Progress | None = None,
+    ) -> MemberImportSource:
+        """Parse a file of any supported format, or copied cells, with the saved or else detected column mapping.
+
+        With ``payers``, the file is a list of orders and only those e-mail addresses are read. Raises
+        ``TicketListError`` for a list of tickets; also raises if the file is unreadable or ``progress`` is cancelled.
+        """
+        file = open_list_file(
+            path,
+            takes_cards=True,
+            encoding=encoding,
+            delimiter=delimiter,
+            sheet=sheet,
+            has_header=has_header,
+            progress=progress,
+        )
+        table, digest = file.table or build_vcard_table(file.cards), file.digest
+        if not payers and self._are_of_tickets(table.headers):
+            message = N_("This file holds tickets, not members: its place is Events, or “secretariat events import”.")
+            raise TicketListError(message)
+        with self._store.read() as unit:
+            custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
+            mapping = mappings.detect_column_mapping(table, custom_titles)
+            row = unit.session.execute(
+                select(ImportMapping.fields, ImportMapping.source_digest).where(
+                    ImportMapping.signature == compute_layout_signature(table, mapping)
+                )
+            ).first()
+        if row is not None and len(row.fields.get("keys", ())) == len(table.headers):
+            keys = mappings.apply_saved_choices(row.fields["keys"], row.fields.get("told", row.fields["keys"]), mapping)
+            custom_columns = {
+                int(index): name for index, name in row.fields.get("own", {}).items() if name in custom_titles
+            }
+            is_remembered = keys != mapping.keys or bool(custom_columns)
+            records_dues = row.fields.get("records_dues")
+            mapping = MemberColumnMapping(
+                keys=keys, is_remembered=is_remembered, records_dues=records_dues, own=custom_columns
+            )
+        was_imported = row is not None and digest in (row.source_digest, *row.fields.get("digests", ()))
+        name = path.name if isinstance(path, Path) else _("Copied cells")
+        source = MemberImportSource(
+            file_name=name,
+            digest=digest,
+            table=table,
+            mapping=mapping,
+            was_imported=was_imported,
+            custom_fields=custom_titles,
+        )
+        return convert_orders_to_members(source, payers) if payers else source
+
+    @pause_gc()
+    def preview(
+        self,
+        source: MemberImportSource,
+        mapping: MemberColumnMapping | None = None,
+        choices: Dictionary[int, MemberImportAction] | None = None,
+        progress: Progress | None = None,
+        takes_doubtful: bool = True,
+    ) -> ImportReport:
+        """Report the effect of each line without writing anything.
+
+        Raises ``NoNameColumnError``; also raises if ``progress`` is cancelled.
+        """
+        with self._store.read() as unit:
+            mapping = mapping or source.mapping
+            importer = MemberImporter(
+                unit, self._today(unit), source, mapping, choices or {}, progress, self._dues, takes_doubtful
+            )
+            return importer.build_report(is_written=False)
+
+    @pause_gc()
+    def run(self, command: ImportMembers, progress: Progress | None = None) -> ImportReport:
+        """Match the lines again and write all members in one transaction. Cancelling writes nothing."""
+        progress = progress or Progress()
+        with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
+            today = self._today(unit)
+            importer = MemberImporter(
+                unit,
+                today,
+                command.source,
+                command.mapping,
+                command.choices,
+                progress,
+                self._dues,
+                command.takes_doubtful,
+            )
+            report = importer.build_report(is_written=True)
+            if report.to_create or report.to_change or any(importer.merged.values()):
+                importer.write(unit)
+                _save_layout(unit, command, importer)
+                _set_journal_label(unit, report, importer.payments)
+            progress.update(1, 1)
+        return replace(report, notes=(*report.notes, *importer.notes))
+
+    @pause_gc()
+    def import_file(
+        self,
+        path: Path,
+        mapping_overrides: Dictionary[str, str] | None = None,
+        dry_run: bool = False,
+        progress: Progress | None = None,
+        sheet: str | None = None,
+        records_dues: bool | None = None,
+        takes_doubtful: bool = True,
+    ) -> ImportReport:
+        """Read a file and import its members, or only report the effect if ``dry_run``.
+
+        Possible duplicates become new members if ``takes_doubtful``, and are skipped otherwise.
+        """
+        source = self.read_source(path, sheet=sheet, progress=progress)
+        mapping = mappings.apply_mapping_overrides(source.table, source.mapping, mapping_overrides or {})
+        if records_dues is not None:
+            mapping = replace(mapping, records_dues=records_dues)
+        if dry_run:
+            return self.preview(source, mapping, None, progress, takes_doubtful=takes_doubtful)
+        return self.run(ImportMembers(source=source, mapping=mapping, takes_doubtful=takes_doubtful), progress)
+
+    def _today(self, unit: ReadUnit) -> date:
+        return self._store.clock.today(load_time_zone(unit.session))
+
+
+def _set_journal_label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
+    created, changed, file = report.to_create, report.to_change, report.file_name
+    if payments:
+        unit.label(
+            N_("List “{file}” imported – new: {created}, changed: {changed}, payments: {payments}"),
+            file=file,
+            created=created,
+            changed=changed,
+            payments=payments,
+        )
+    elif created and changed:
+        unit.label(
+            N_("{count} members imported and {changed} changed from “{file}”"),
+            count=created,
+            changed=changed,
+            file=file,
+        )
+    elif created == 1:
+        unit.label(N_("One member imported from “{file}”"), file=file)
+    elif created:
+        unit.label(N_("{count} members imported from “{file}”"), count=created, file=file)
+    elif changed == 1:
+        unit.label(N_("One member changed from “{file}”"), file=file)
+    else:
+        unit.label(N_("{count} members changed from “{file}”"), count=changed, file=file)
+
+
+def _save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporter) -> None:
+    """Save the mapping, file digest, user's matches and value hashes for the next file of the same layout."""
+    source = command.source
+    detected = mappings.detect_column_mapping(source.table, source.custom_fields)
+    name = compute_layout_signature(source.table, detected)
+    row = unit.session.query(ImportMapping).filter_by(signature=name).first()
+    fields: dict[str, Any] = {"keys": list(command.mapping.keys), "told": list(detected.keys)}
+    fields["records_dues"] = command.mapping.records_dues
+    fields["own"] = {str(index): name for index, name in command.mapping.own.items()}
+    fields[MERGED_LINES_KEY] = (row.fields.get(MERGED_LINES_KEY, {}) if row else {}) | importer.merged
+    fields[IMPORTED_HASHES_KEY] = (row.fields.get(IMPORTED_HASHES_KEY, {}) if row else {}) | importer.imported_hashes
+    fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else []
+    if row is None:
+        unit.add(ImportMapping(signature=name, fields=fields, source_digest=source.digest))
+    else:
+        row.fields, row.source_digest = fields, source.digest

@@ -1,0 +1,117 @@
+"""Detect files that do not list this association's members: tickets, bank statements, other associations."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from secretariat.core.i18n import N_, _
+from secretariat.features.members.importing.exact_matching import MemberIdentity
+from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
+from secretariat.features.members.importing.repeated_lines import MemberImportMatches, strip_leading_zeros
+from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.statements.bank_keywords import are_statement_headers
+from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE, ParsedTable
+
+_MIN_SHIFTED_NUMBERS = 3  # two members may simply have swapped numbers
+_TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))
+_TICKET_HEADER_WORDS = _TICKETS | {
+    "code",
+    "de",
+    "du",
+    "id",
+    "n",
+    "no",
+    "nom",
+    "number",
+    "numero",
+    "status",
+    "statut",
+    "type",
+}
+_STATEMENT_HEADER_WORDS = frozenset(
+    ("balance", "credit", "date", "debit", "montant", "nom", "reference", "solde", "valeur")
+)
+
+
+def check_is_member_list(table: ParsedTable, file_name: str) -> None:
+    """Raise ``NotMemberListError`` for a ticket list or a bank statement.
+
+    Anybody can buy a ticket, which must not make them a voting member.
+    """
+    named = [(header, set(split_header_words(header))) for header in table.headers if header]
+    ticket = next((header for header, words in named if words & _TICKETS and words <= _TICKET_HEADER_WORDS), None)
+    if ticket is not None:
+        raise NotMemberListError(
+            N_(
+                "This is a list of people registered for an event, not of members: register them in the event. If "
+                "they are members all the same, delete the column “{column}” first."
+            ),
+            column=ticket,
+        )
+    all_words = set[str]().union(*(words for _header, words in named))
+    is_of_bank = (
+        all_words <= _STATEMENT_HEADER_WORDS and "date" in all_words and bool(all_words & {"solde", "balance", "debit"})
+    )
+    if is_of_bank or are_statement_headers(table.headers):
+        raise NotMemberListError(STATEMENT_NOT_LIST_MESSAGE, file=file_name)
+
+
+def format_side_list_warning(table: ParsedTable) -> str:
+    """Return a warning if a second list stands to the right of the first after an empty column, else ``""``."""
+    left, gap, right = "\t".join(table.headers).partition("\t\t")
+    if not (gap and "\t" in left and right.lstrip("\t").startswith(left)):
+        return ""
+    return _("A second list stands at the right of the first: its people are not imported. Put it below the first.")
+
+
+def build_no_name_error(table: ParsedTable) -> NoNameColumnError:
+    """Build the error for a list in which no line has a name."""
+    titles = ", ".join(f"« {header} »" for header in table.headers[:8] if header)
+    return NoNameColumnError(
+        N_("No column of this file tells the members’ names. Say which one does (columns: {columns})."), columns=titles
+    )
+
+
+def drop_line_numbers(drafts: Sequence[MemberImportDraft], existing: Sequence[MemberIdentity]) -> str:
+    """Discard the drafts' numbers if they merely count the lines and clash with existing members' numbers.
+
+    Return a note for the user, or an empty string.
+    """
+    lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons] if existing else []
+    numbers = [strip_leading_zeros(draft.values["number"]) for draft in lines]
+    if any(number != str(rank) for rank, number in enumerate(dict.fromkeys(numbers), start=1)):
+        return ""
+    holders = {strip_leading_zeros(row.number): row.folded_name for row in existing}
+    named = ((number, draft.match_key) for number, draft in zip(numbers, lines, strict=True))
+    if sum(holders.get(number, name) != name for number, name in named) < _MIN_SHIFTED_NUMBERS:
+        return ""
+    for draft in lines:
+        del draft.values["number"]
+    return _("The numbers of this list count its lines: members keep those that they have here.")
+
+
+def drop_foreign_numbers(
+    drafts: Sequence[MemberImportDraft], matches: MemberImportMatches, numbers: Mapping[int, str]
+) -> str:
+    """Discard the drafts' numbers if few lines match members and all of those have different numbers here.
+
+    ``numbers`` maps party ids to stored numbers. Return a note for the user, or an empty string.
+    """
+    party_ids = matches.party_ids
+    pairs = [(drafts[index].values.get("number"), numbers.get(party_id)) for index, party_id in party_ids.items()]
+    differ = [
+        strip_leading_zeros(imported) != strip_leading_zeros(stored)
+        for imported, stored in pairs
+        if imported and stored
+    ]
+    if not differ or not all(differ) or len(party_ids) * 2 > len(drafts):
+        return ""
+    for index, draft in enumerate(drafts):
+        number = strip_leading_zeros(draft.values.pop("number", ""))
+        if index in matches.doubts and number and strip_leading_zeros(matches.doubts[index].candidate.number) == number:
+            del matches.doubts[index]
+    return _(
+        "Few of these people are your members, and they bear other numbers here: is it the list of another "
+        "association? Its numbers are not taken."
+    )

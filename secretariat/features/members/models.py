@@ -1,0 +1,279 @@
+"""Define the database tables of members: parties, memberships and contacts."""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Json, NameKeyType, NormalizedString
+from secretariat.db.model_base import Record
+from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.extra_fields import ExtraKind
+
+DELETE_WITH_PARTY = {"goes_with_party": True}
+"""Column ``info`` that marks another feature's rows for deletion together with the party they reference."""
+
+
+class Category(Record):
+    """Store a member category. Its dues come from the scale and its voting right from the statutes."""
+
+    __tablename__ = "category"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    position: Mapped[int] = mapped_column(default=0)
+    is_voting: Mapped[bool] = mapped_column(default=True)
+    is_honorary: Mapped[bool] = mapped_column(default=False)
+    votes: Mapped[int] = mapped_column(default=1)
+
+
+class College(Record):
+    """Store a college of voters. ``weight`` is its exact share of the result (« 3/5 ») or empty (AG-28)."""
+
+    __tablename__ = "college"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    position: Mapped[int] = mapped_column(default=0)
+    weight: Mapped[str] = mapped_column(default="")
+
+
+_IS_PERSON = text("kind = 'person'")
+_HAS_PARENT = text("parent_id IS NOT NULL")
+
+
+class CustomField(Record):
+    """Define a custom member field. Its values are stored in ``Party.extra`` under its name."""
+
+    __tablename__ = "own_field"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    kind: Mapped[ExtraKind] = mapped_column(EnumType(ExtraKind), default=ExtraKind.TEXT)
+    choices: Mapped[list[str]] = mapped_column(Json, default=list)
+    position: Mapped[int] = mapped_column(default=0)
+
+
+class Party(Record):
+    """Store an organisation or a person, with its main address."""
+
+    __tablename__ = "party"
+    # Partial indexes: only persons are looked up by e-mail, and only group members by parent. The migration does the
+    # same on a server; declaring that here would import the server dialect at every start.
+    __extra__ = (
+        Index("ix_party_email", "email", sqlite_where=_IS_PERSON),
+        Index("ix_party_parent_id", "parent_id", sqlite_where=_HAS_PARENT),
+    )
+
+    kind: Mapped[PartyKind] = mapped_column(EnumType(PartyKind), default=PartyKind.ORGANISATION)
+    name: Mapped[str]
+    sort_key: Mapped[str] = mapped_column(NormalizedString)
+    folded_name: Mapped[str] = mapped_column(NameKeyType)
+    short_name: Mapped[str] = mapped_column(default="")
+    legal_form: Mapped[str] = mapped_column(default="")
+    civility: Mapped[str] = mapped_column(default="")
+    first_name: Mapped[str] = mapped_column(default="")
+    last_name: Mapped[str] = mapped_column(default="")
+    siret: Mapped[str] = mapped_column(default="")
+    ridet: Mapped[str] = mapped_column(default="")
+    vat_number: Mapped[str] = mapped_column(default="")
+    ape: Mapped[str] = mapped_column(default="")
+    ape_version: Mapped[str] = mapped_column(default="")
+    founded_on: Mapped[date | None] = mapped_column(default=None)
+    born_on: Mapped[date | None] = mapped_column(default=None)
+    profession: Mapped[str] = mapped_column(default="")
+    nationality: Mapped[str] = mapped_column(default="")
+    turnover_bracket: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    phone: Mapped[str] = mapped_column(default="")
+    mobile: Mapped[str] = mapped_column(default="")
+    website: Mapped[str] = mapped_column(default="")
+    building: Mapped[str] = mapped_column(default="")
+    street: Mapped[str] = mapped_column(default="")
+    locality: Mapped[str] = mapped_column(default="")
+    postcode: Mapped[str] = mapped_column(default="")
+    city: Mapped[str] = mapped_column(default="")
+    country: Mapped[str] = mapped_column(default="FR")
+    departement: Mapped[str] = mapped_column(default="")
+    is_departement_manual: Mapped[bool] = mapped_column(default=False)
+    iban: Mapped[str] = mapped_column(default="")
+    parent_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None)
+    channel: Mapped[Channel] = mapped_column(EnumType(Channel), default=Channel.EMAIL)
+    notes: Mapped[str] = mapped_column(Text, default="")
+    extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
+    is_archived: Mapped[bool] = mapped_column(default=False)
+
+
+class PartyAddress(Record):
+    """Store a postal or billing address that differs from the main address."""
+
+    __tablename__ = "party_address"
+    __extra__ = (UniqueConstraint("party_id", "kind"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    kind: Mapped[AddressKind] = mapped_column(EnumType(AddressKind))
+    name: Mapped[str] = mapped_column(default="")
+    attention: Mapped[str] = mapped_column(default="")
+    building: Mapped[str] = mapped_column(default="")
+    street: Mapped[str] = mapped_column(default="")
+    locality: Mapped[str] = mapped_column(default="")
+    postcode: Mapped[str] = mapped_column(default="")
+    city: Mapped[str] = mapped_column(default="")
+    country: Mapped[str] = mapped_column(default="FR")
+
+
+class Headcount(Record):
+    """Store an organisation's number of jobs on a date. The latest count applies."""
+
+    __tablename__ = "headcount"
+    __extra__ = (UniqueConstraint("party_id", "counted_on"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    counted_on: Mapped[date]
+    count: Mapped[int]
+
+
+class Membership(Record):
+    """Store one period of a party's membership in a category. A returning member gets a new period."""
+
+    __tablename__ = "membership"
+    __extra__ = (Index("ix_membership_number", "number"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    number: Mapped[str] = mapped_column(default="")
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
+    college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"), default=None)
+    joined_on: Mapped[date | None] = mapped_column(default=None)
+    left_on: Mapped[date | None] = mapped_column(default=None)
+    admitted_by: Mapped[str] = mapped_column(default="")
+    admitted_on: Mapped[date | None] = mapped_column(default=None)
+    state: Mapped[State] = mapped_column(EnumType(State), default=State.ACTIVE)
+    state_since: Mapped[date | None] = mapped_column(default=None)
+
+
+class MembershipState(Record):
+    """Store one state change of a membership, with its date, deciding committee and reason."""
+
+    __tablename__ = "membership_state"
+
+    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True)
+    state: Mapped[State] = mapped_column(EnumType(State))
+    since: Mapped[date]
+    decided_by: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+
+
+class CompetenceDomain(Record):
+    """Store a domain of competence, used as a tag."""
+
+    __tablename__ = "competence_domain"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    folded_name: Mapped[str] = mapped_column(NormalizedString)
+
+
+class PartyDomain(Record):
+    """Tag a party with a domain of competence."""
+
+    __tablename__ = "party_domain"
+    __extra__ = (UniqueConstraint("party_id", "domain_id"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    domain_id: Mapped[int] = mapped_column(ForeignKey("competence_domain.id"), index=True)
+
+
+class Contact(Record):
+    """Link a person to an organisation, with the function held there. A person may have several links."""
+
+    __tablename__ = "contact"
+    __extra__ = (Index("ix_contact_organisation", "organisation_id"), Index("ix_contact_person", "person_id"))
+
+    organisation_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    function: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    phone: Mapped[str] = mapped_column(default="")
+    position: Mapped[int] = mapped_column(default=0)
+    since: Mapped[date | None] = mapped_column(default=None)
+    until: Mapped[date | None] = mapped_column(default=None)
+
+
+class ContactRole(Record):
+    """Store a role of a contact and the period in which it is held."""
+
+    __tablename__ = "contact_role"
+
+    contact_id: Mapped[int] = mapped_column(ForeignKey("contact.id"), index=True)
+    role: Mapped[ContactRoleKind] = mapped_column(EnumType(ContactRoleKind))
+    since: Mapped[date | None] = mapped_column(default=None)
+    until: Mapped[date | None] = mapped_column(default=None)
+
+
+class Consent(Record):
+    """Store a consent given or withdrawn by a person, with its purpose and text (GDPR-1)."""
+
+    __tablename__ = "consent"
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    purpose: Mapped[str]
+    wording: Mapped[str] = mapped_column(Text, default="")
+    given_on: Mapped[date]
+    withdrawn_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class PartyName(Record):
+    """Store a former name of a party or of a record merged into it, used ``until`` a date if known."""
+
+    __tablename__ = "party_name"
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    name: Mapped[str]
+    until: Mapped[date | None] = mapped_column(default=None)
+
+
+class PartyMerge(Record):
+    """Record that a party was merged into another, until they are unmerged (decision 053).
+
+    The journal lists the moved rows. The absorbed row stays, archived, because sealed minutes and locked accounts
+    reference it. ``within_id`` links a merge of two persons to the merge of their organisations that caused it.
+    """
+
+    __tablename__ = "party_merge"
+    __extra__ = (UniqueConstraint("absorbed_id"),)
+
+    kept_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    absorbed_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    merged_on: Mapped[date]
+    within_id: Mapped[int | None] = mapped_column(ForeignKey("party_merge.id"), default=None)
+
+
+class NonDuplicatePair(Record):
+    """Store two similar parties that a user marked as distinct."""
+
+    __tablename__ = "not_twins"
+
+    one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+
+
+class SavedList(Record):
+    """Store a named member filter. The matching members are recomputed at each use."""
+
+    __tablename__ = "saved_list"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    criteria: Mapped[list[Any]] = mapped_column(Json, default=list)
+
+
+class ImportMapping(Record):
+    """Store the column mapping last used to import a kind of file, by the signature of its headers."""
+
+    __tablename__ = "import_mapping"
+    __extra__ = (UniqueConstraint("signature"),)
+
+    signature: Mapped[str]
+    fields: Mapped[dict[str, Any]] = mapped_column(Json)
+    source_digest: Mapped[str] = mapped_column(default="")

@@ -1,0 +1,284 @@
+"""Insert any number of complete members with few SQL statements, as one journaled step."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import MISSING, fields
+from datetime import date
+from functools import cache
+from itertools import compress
+from typing import Any
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize, sort_name_from_normalized
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.commands import NewMemberData
+from secretariat.features.members.models import (
+    Category,
+    CompetenceDomain,
+    Consent,
+    Contact,
+    ContactRole,
+    Headcount,
+    Membership,
+    MembershipState,
+    Party,
+    PartyAddress,
+    PartyDomain,
+    PartyName,
+)
+from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
+from secretariat.features.members.queries import compute_next_member_number, load_latest_numbers
+from secretariat.features.members.rules import (
+    ENDED,
+    NUMBER_SERIES,
+    ContactRoleKind,
+    PartyKind,
+    State,
+    build_party_sort_key,
+    compute_number_width,
+    find_departement_or_province,
+    format_party_name,
+)
+from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
+from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
+
+ADDED_BY_HAND, PROSPECT_ADDED = N_("Member {name} added"), N_("Prospect {name} added")
+"""Journal messages for a member or prospect created through the form."""
+
+_CHUNK = 500
+# Default value of each field of a new member.
+DEFAULTS: dict[str, Any] = {
+    field.name: field.default_factory() if field.default_factory is not MISSING else field.default
+    for field in fields(NewMemberData)
+}
+
+Row = dict[str, Any]
+Columns = dict[str, list[Any]]
+
+
+def insert_members(unit: WriteUnit, members: Sequence[NewMemberData], today: date) -> list[int]:
+    """Insert new members and return their party ids in the same order.
+
+    ``today`` is the default date of headcounts, roles and states. Raises ``UserError`` if a number is taken, a category
+    is unknown or a member has two representatives.
+    """
+    if not members:
+        return []
+    columns = {name: [getattr(member, name) for member in members] for name in DEFAULTS}
+    return _insert_members(unit, columns | {"number": assign_member_numbers(unit, columns["number"])}, today)
+
+
+def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
+    """Insert members given as columns named after the ``NewMemberData`` fields, and return their party ids.
+
+    ``category_id`` and ``number`` (from :func:`assign_member_numbers`) are required; other fields have defaults.
+    ``folded_name`` and ``match_key`` (the name key) may be supplied if already computed.
+    """
+    count = len(columns["category_id"])
+    if not count:
+        return []
+    # Fields with the same default share one list.
+    empty = {id(default): [default] * count for default in DEFAULTS.values()}
+    return _insert_members(unit, {name: empty[id(default)] for name, default in DEFAULTS.items()} | columns, today)
+
+
+def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
+    _check_categories(unit, columns)
+    numbers, contacts = columns["number"], columns["contacts"]
+    persons = ContactPersonResolver(unit, [contact for member_contacts in contacts for contact in member_contacts])
+    party_ids = unit.allocate_ids(Party, len(numbers) + persons.count)
+    member_ids = party_ids[: len(numbers)]
+    persons.assign_ids(party_ids[len(numbers) :])
+    unit.insert_by_column(Party, {"id": member_ids, **_build_party_columns(columns)})
+    unit.insert_rows(Party, persons.build_rows())
+    _insert_child_rows(unit, PartyAddress, member_ids, columns["addresses"])
+    _insert_headcounts(unit, member_ids, columns, today)
+    if any(columns["domains"]):
+        _insert_domains(unit, member_ids, columns["domains"])
+    _insert_memberships(unit, member_ids, columns, today)
+    if any(contacts):
+        _insert_contacts(unit, member_ids, columns, persons)
+    _insert_child_rows(unit, Consent, member_ids, columns["consents"])
+    if any(columns["former_names"]):
+        pairs = zip(member_ids, columns["former_names"], strict=True)
+        unit.insert_rows(PartyName, [{"party_id": id_, "name": name} for id_, names in pairs for name in names])
+    return member_ids
+
+
+def get_or_create_domain_ids(unit: WriteUnit, names: Iterable[str]) -> dict[str, int]:
+    """Return the ids of domains of competence by normalized name, creating new ones in alphabetical order."""
+    wanted = {normalize(name): " ".join(name.split()) for name in names if name.strip()}
+    if not wanted:
+        return {}
+    existing = {
+        row.folded_name: row.id for row in unit.session.query(CompetenceDomain.id, CompetenceDomain.folded_name)
+    }
+    missing = sorted(folded for folded in wanted if folded not in existing)
+    ids = unit.insert_rows(CompetenceDomain, [{"name": wanted[folded], "folded_name": folded} for folded in missing])
+    return existing | dict(zip(missing, ids, strict=True))
+
+
+def check_number(unit: WriteUnit, number: str, party_id: int) -> None:
+    """Raise ``UserError`` if another party holds the membership number."""
+    taken = unit.session.query(Membership.id).filter(Membership.number == number, Membership.party_id != party_id)
+    if taken.first() is not None:
+        raise _build_number_taken_error(number)
+
+
+def _check_categories(unit: WriteUnit, columns: Columns) -> None:
+    existing = {row.id for row in unit.session.query(Category.id)}
+    if not set(columns["category_id"]) <= existing:
+        raise NoCategoryError(N_("Choose the member’s category. Add one first when the list is empty."))
+
+
+def assign_member_numbers(unit: WriteUnit, numbers: Sequence[str]) -> list[str]:
+    """Return the membership numbers with each empty one replaced by the next free number.
+
+    Finding free numbers reads all members, so number a long list in one call. Raises ``UserError`` if a supplied number
+    is repeated or taken.
+    """
+    supplied = [number for number in numbers if number]
+    if supplied:
+        number, times = Counter(supplied).most_common(1)[0]
+        if times > 1:
+            raise _build_number_taken_error(number)
+        for start in range(0, len(supplied), _CHUNK):
+            chunk = supplied[start : start + _CHUNK]
+            existing = unit.session.query(Membership.number).filter(Membership.number.in_(chunk)).first()
+            if existing is not None:
+                raise _build_number_taken_error(existing.number)
+    wanted = len(numbers) - len(supplied)
+    first = 0
+    if wanted:
+        counted = unit.take_number(NUMBER_SERIES)
+        first = compute_next_member_number(unit.session, counted, supplied)
+        unit.reserve_undoable_numbers(NUMBER_SERIES, counted, first + wanted - 1)
+    width = compute_number_width([*supplied, *load_latest_numbers(unit.session)]) if wanted else 0
+    following = iter([str(number).zfill(width) for number in range(first, first + wanted)])
+    return [number or next(following) for number in numbers]
+
+
+def _build_number_taken_error(number: str) -> NumberTakenError:
+    return NumberTakenError(N_("The number {number} is taken by another member. Choose another one."), number=number)
+
+
+def _build_party_columns(columns: Columns) -> Columns:
+    party_columns = {name: columns[name] for name in ("kind", *PARTY_FACTS)}
+    kinds, firsts, lasts = columns["kind"], columns["first_name"], columns["last_name"]
+    names = columns["name"]
+    has_persons = PartyKind.PERSON in kinds
+    if has_persons:
+        names = [format_party_name(*name_parts) for name_parts in zip(kinds, names, firsts, lasts, strict=True)]
+    folded = columns.get("folded_name") or [normalize(name) for name in names]
+    computed = list(map(cache(find_departement_or_province), columns["postcode"], columns["city"], columns["country"]))
+    supplied = columns["departement"]
+    if has_persons:
+        sort_keys = [build_party_sort_key(*name_parts) for name_parts in zip(kinds, names, firsts, lasts, strict=True)]
+    else:
+        sort_keys = list(map(sort_name_from_normalized, names, folded))
+    return party_columns | {
+        "name": names,
+        "sort_key": sort_keys,
+        "folded_name": columns.get("match_key") or folded,
+        "departement": [typed or derived for typed, derived in zip(supplied, computed, strict=True)],
+        "is_departement_manual": [
+            bool(typed) and typed != derived for typed, derived in zip(supplied, computed, strict=True)
+        ],
+        "extra": list(map(dict, columns["extra"])),
+    }
+
+
+def _insert_child_rows(
+    unit: WriteUnit, kind: type[Any], member_ids: Sequence[int], parts: Sequence[Sequence[object]]
+) -> None:
+    """Insert rows that belong to individual members, such as additional addresses or consents."""
+    if any(parts):
+        pairs = zip(member_ids, parts, strict=True)
+        unit.insert_rows(
+            kind, [kind.column_values(part) | {"party_id": id_} for id_, member_parts in pairs for part in member_parts]
+        )
+
+
+def _insert_headcounts(unit: WriteUnit, member_ids: Sequence[int], columns: Columns, today: date) -> None:
+    counted = [count is not None for count in columns["headcount"]]
+    if party_ids := list(compress(member_ids, counted)):
+        counts = list(compress(columns["headcount"], counted))
+        days = [on or today for on in compress(columns["headcount_on"], counted)]
+        ids = unit.allocate_ids(Headcount, len(party_ids))
+        unit.insert_by_column(Headcount, {"id": ids, "party_id": party_ids, "counted_on": days, "count": counts})
+
+
+def _insert_memberships(unit: WriteUnit, member_ids: list[int], columns: Columns, today: date) -> None:
+    states, joined, left = columns["state"], columns["joined_on"], columns["left_on"]
+    ended = [state in ENDED for state in states]
+    since = [
+        state_since or (last if has_ended else first) or today
+        for state_since, has_ended, first, last in zip(columns["state_since"], ended, joined, left, strict=True)
+    ]
+    ids = unit.allocate_ids(Membership, len(member_ids))
+    unit.insert_by_column(
+        Membership,
+        {
+            "id": ids,
+            "party_id": member_ids,
+            "number": columns["number"],
+            "category_id": columns["category_id"],
+            "college_id": columns["college_id"],
+            "joined_on": joined,
+            "left_on": [
+                last or (day if has_ended else None) for last, has_ended, day in zip(left, ended, since, strict=True)
+            ],
+            "admitted_by": columns["admitted_by"],
+            "admitted_on": columns["admitted_on"],
+            "state": states,
+            "state_since": since,
+        },
+    )
+    deciders = columns["admitted_by"]
+    # Members who have left also get an earlier active state.
+    before = [index for index in compress(range(len(ids)), ended) if joined[index]]
+    unit.insert_by_column(
+        MembershipState,
+        {
+            "id": unit.allocate_ids(MembershipState, len(before) + len(ids)),
+            "membership_id": [ids[index] for index in before] + ids,
+            "state": [State.ACTIVE] * len(before) + states,
+            "since": [joined[index] for index in before] + since,
+            "decided_by": [deciders[index] for index in before]
+            + ["" if has_ended else decider for has_ended, decider in zip(ended, deciders, strict=True)],
+        },
+    )
+
+
+def _insert_domains(unit: WriteUnit, member_ids: Sequence[int], domains: Sequence[tuple[str, ...]]) -> None:
+    ids = get_or_create_domain_ids(unit, (name for names in domains for name in names))
+    rows = [
+        {"party_id": id_, "domain_id": domain_id}
+        for id_, names in zip(member_ids, domains, strict=True)
+        if names
+        for domain_id in sorted({ids[normalize(name)] for name in names if name.strip()})
+    ]
+    unit.insert_rows(PartyDomain, rows)
+
+
+def _insert_contacts(
+    unit: WriteUnit, member_ids: Sequence[int], columns: Columns, persons: ContactPersonResolver
+) -> None:
+    contacts: list[Row] = []
+    roles: list[tuple[int, Row]] = []
+    for id_, name, joined_on, member_contacts in zip(
+        member_ids, columns["name"], columns["joined_on"], columns["contacts"], strict=True
+    ):
+        if sum(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in member_contacts) > 1:
+            raise TwoRepresentativesError(
+                N_("“{name}” has one representative at a time: keep one and make the other the alternate."), name=name
+            )
+        for position, contact in enumerate(member_contacts):
+            # not today: the import date is not the contact's start date
+            since = contact.since or joined_on
+            roles += [(len(contacts), {"role": role, "since": since}) for role in contact.roles]
+            contacts.append(build_contact_values(id_, persons.get_person_id(contact), contact, position, since))
+    contact_ids = unit.insert_rows(Contact, contacts)
+    unit.insert_rows(ContactRole, [{"contact_id": contact_ids[index], **row} for index, row in roles])

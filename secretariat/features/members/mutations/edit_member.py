@@ -1,0 +1,163 @@
+"""Edit one member: names, addresses, domains of competence, headcount and contact roles."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import fields
+from datetime import date, timedelta
+from typing import Any
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.commands import EditMember, NewAddress
+from secretariat.features.members.models import (
+    Contact,
+    ContactRole,
+    Headcount,
+    Membership,
+    Party,
+    PartyAddress,
+    PartyDomain,
+)
+from secretariat.features.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
+from secretariat.features.members.mutations.rename_and_convert_party import (
+    record_rename,
+    set_former_names,
+    update_party_names,
+)
+from secretariat.features.members.rules import ContactRoleKind, find_departement_or_province
+from secretariat.features.members.rules.field_definitions_and_defaults import MEMBERSHIP_FACTS, PARTY_FACTS
+
+
+def load_latest_membership(unit: WriteUnit, party_id: int) -> Membership:
+    """Load the latest membership period of a party. Raises ``UserError`` if there is none."""
+    membership = unit.session.query(Membership).filter_by(party_id=party_id).order_by(Membership.id.desc()).first()
+    if membership is None:
+        raise NotFoundError(N_("This person or organisation is not a member."))
+    return membership
+
+
+def edit_party(unit: WriteUnit, command: EditMember) -> Party:
+    """Apply an edit to a member, and recompute its display name, sort key and département."""
+    party = unit.edit(Party, command.party_id, command.version)
+    changes = {name: getattr(command, name) for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS)}
+    changes = {name: value for name, value in changes.items() if value is not UNCHANGED}
+    # Edit the membership first: a query after the party has changed would flush the party in two updates.
+    if changes.keys() & {*MEMBERSHIP_FACTS}:
+        present = load_latest_membership(unit, command.party_id)
+        membership = unit.edit(Membership, present.id, command.membership_version)
+        if changes.get("number", membership.number) != membership.number:
+            check_number(unit, changes["number"], party.id)
+        for name in changes.keys() & {*MEMBERSHIP_FACTS}:
+            setattr(membership, name, changes[name])
+    previous_name = party.name
+    for name in changes.keys() - {*MEMBERSHIP_FACTS}:
+        setattr(party, name, dict(changes[name]) if name == "extra" else changes[name])
+    update_party_names(party)
+    set_departement(party, command.departement)
+    if not isinstance(command.domains, Unchanged):
+        set_domains(unit, party.id, command.domains)
+    if not isinstance(command.addresses, Unchanged):
+        set_addresses(unit, party.id, command.addresses)
+    if not isinstance(command.former_names, Unchanged):
+        set_former_names(unit, party, command.former_names)
+    record_rename(unit, party, previous_name)  # last, because its query flushes the party
+    return party
+
+
+def set_departement(party: Party, typed: str | Unchanged = UNCHANGED) -> None:
+    """Set the département to the typed one, or recompute it from the address unless set by hand (DEP-1)."""
+    computed = find_departement_or_province(party.postcode, party.city, party.country)
+    if typed is not UNCHANGED:
+        party.departement = str(typed) or computed
+        party.is_departement_manual = bool(typed) and typed != computed
+    elif not party.is_departement_manual:
+        party.departement = computed
+
+
+def set_domains(unit: WriteUnit, party_id: int, names: Sequence[str]) -> None:
+    """Replace a party's domains of competence with the named ones, creating unknown domains."""
+    wanted = set()
+    ids = get_or_create_domain_ids(unit, names)
+    for name in names:
+        if name.strip():
+            wanted.add(ids[normalize(name)])
+    rows = unit.session.query(PartyDomain).filter_by(party_id=party_id).all()
+    for row in rows:
+        if row.domain_id not in wanted:
+            unit.delete(row)
+    for domain_id in sorted(wanted - {row.domain_id for row in rows}):
+        unit.add(PartyDomain(party_id=party_id, domain_id=domain_id))
+
+
+def set_addresses(unit: WriteUnit, party_id: int, addresses: Sequence[NewAddress]) -> None:
+    """Replace a party's additional addresses. An empty address deletes the one of its kind."""
+    existing = {row.kind: row for row in unit.session.query(PartyAddress).filter_by(party_id=party_id)}
+    new_addresses = {address.kind: address for address in addresses if address.street or address.city or address.name}
+    for kind, row in existing.items():
+        if kind not in new_addresses:
+            unit.delete(row)
+    for kind, address in new_addresses.items():
+        values: dict[str, Any] = {field.name: getattr(address, field.name) for field in fields(address)}
+        if kind in existing:
+            for name, value in values.items():
+                setattr(existing[kind], name, value)
+        else:
+            unit.add(PartyAddress(party_id=party_id, **values))
+
+
+def set_headcount(unit: WriteUnit, party_id: int, count: int, counted_on: date) -> None:
+    """Record a party's headcount on a date, replacing any count for the same date."""
+    row = unit.session.query(Headcount).filter_by(party_id=party_id, counted_on=counted_on).first()
+    if row is None:
+        unit.add(Headcount(party_id=party_id, counted_on=counted_on, count=count))
+    else:
+        row.count = count
+
+
+def set_roles(unit: WriteUnit, contact: Contact, roles: Sequence[ContactRoleKind], since: date) -> None:
+    """Replace a contact's roles from a date on. A new representative ends the previous one's role."""
+    present = {row.role: row for row in _load_current_roles(unit, [contact.id], since)}
+    for role, row in present.items():
+        if role not in roles:
+            end_role(unit, row, since)
+    for role in dict.fromkeys(roles):
+        if role in present:
+            continue
+        if role is ContactRoleKind.REPRESENTATIVE:
+            siblings = [
+                row.id for row in unit.session.query(Contact.id).filter_by(organisation_id=contact.organisation_id)
+            ]
+            for other in _load_current_roles(unit, siblings, since):
+                if other.role is ContactRoleKind.REPRESENTATIVE:
+                    end_role(unit, other, since)
+        unit.add(ContactRole(contact_id=contact.id, role=role, since=since))
+
+
+def end_role(unit: WriteUnit, row: ContactRole, on: date) -> None:
+    """End a contact role on the day before ``on``, or delete it if it had not begun by then."""
+    if row.since is not None and row.since >= on:
+        unit.delete(row)
+    else:
+        row.until = on - timedelta(days=1)
+
+
+def end_contact(unit: WriteUnit, contact: Contact, on: date) -> None:
+    """End a contact and its roles on the day before ``on``, or delete them if they had not begun by then."""
+    for row in unit.session.query(ContactRole).filter_by(contact_id=contact.id).all():
+        if contact.since is not None and contact.since >= on:
+            unit.delete(row)
+        elif row.until is None or row.until >= on:
+            end_role(unit, row, on)
+    if contact.since is not None and contact.since >= on:
+        unit.delete(contact)
+    else:
+        contact.until = on - timedelta(days=1)
+
+
+def _load_current_roles(unit: WriteUnit, contact_ids: Sequence[int], on: date) -> list[ContactRole]:
+    rows = unit.session.query(ContactRole).filter(ContactRole.contact_id.in_(contact_ids)).all()
+    return [row for row in rows if row.until is None or row.until >= on]

@@ -1,0 +1,107 @@
+"""Resolve new contacts to person records: reuse existing persons and insert new ones only once."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from sqlalchemy import literal_column
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries import select_absorbed_ids
+from secretariat.features.members.rules import PartyKind, build_party_sort_key, format_party_name
+from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
+
+_CHUNK = 500
+Row = dict[str, Any]
+
+
+def build_contact_values(organisation_id: int, person_id: int, contact: NewContact, position: int, since: date) -> Row:
+    """Build the column values of a contact.
+
+    Phone and e-mail are stored on the contact because a person may use other ones elsewhere.
+    """
+    return {
+        "organisation_id": organisation_id,
+        "person_id": person_id,
+        "function": contact.function,
+        "email": contact.email,
+        "phone": contact.phone,
+        "position": position,
+        "since": since,
+    }
+
+
+class ContactPersonResolver:
+    """Map each contact of a batch to an existing person, or to a new one that is inserted once."""
+
+    def __init__(self, unit: WriteUnit, contacts: Sequence[NewContact]) -> None:
+        contacts = [contact for contact in contacts if contact.person_id is None]
+        self._existing_ids = find_existing_persons(unit, contacts)
+        self._new: list[NewContact] = []
+        self._index: dict[object, int] = {}
+        for contact in contacts:
+            key = build_person_key(contact) or id(contact)
+            if key not in self._existing_ids and key not in self._index:
+                self._index[key] = len(self._new)
+                self._new.append(contact)
+        self._ids: list[int] = []
+
+    @property
+    def count(self) -> int:
+        """Return the number of persons to insert."""
+        return len(self._new)
+
+    def assign_ids(self, ids: list[int]) -> None:
+        """Set the party ids reserved for the new persons."""
+        self._ids = ids
+
+    def get_person_id(self, contact: NewContact) -> int:
+        """Return the contact's person id: the one given, an existing match, or the one just inserted."""
+        if contact.person_id is not None:
+            return contact.person_id
+        key = build_person_key(contact)
+        existing_id = self._existing_ids.get(key) if key else None
+        return self._ids[self._index[key or id(contact)]] if existing_id is None else existing_id
+
+    def build_rows(self) -> list[Row]:
+        """Build the party rows of the new persons."""
+        return [build_person_values(id_, contact) for id_, contact in zip(self._ids, self._new, strict=True)]
+
+
+def build_person_values(id_: int, contact: NewContact) -> Row:
+    """Build the column values of the party record for a new contact's person."""
+    name = format_party_name(PartyKind.PERSON, "", contact.first_name, contact.last_name) or _("Unnamed person")
+    return {
+        "id": id_,
+        "kind": PartyKind.PERSON,
+        "name": name,
+        "sort_key": build_party_sort_key(PartyKind.PERSON, name, contact.first_name, contact.last_name),
+        "folded_name": name_key(name),
+        **{field: getattr(contact, field) for field in PERSON_FACTS if field != "phone"},
+        "extra": {},
+    }
+
+
+def build_person_key(contact: NewContact) -> tuple[str, str] | None:
+    """Return the ``(name key, e-mail)`` that identifies a contact's person, or None without an e-mail."""
+    return (name_key(contact.first_name + contact.last_name), contact.email.lower()) if contact.email else None
+
+
+def find_existing_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> dict[object, int]:
+    """Return the ids of stored persons who have a contact's e-mail, keyed as by :func:`build_person_key`."""
+    emails = sorted({contact.email for contact in contacts if contact.email})
+    ids: dict[object, int] = {}
+    is_person = Party.kind == literal_column("'person'")  # a literal, or the partial index is not used
+    query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(
+        is_person, Party.id.not_in(select_absorbed_ids())
+    )
+    for start in range(0, len(emails), _CHUNK):
+        for row in query.filter(Party.email.in_(emails[start : start + _CHUNK])):
+            ids.setdefault((row.folded_name, row.email.lower()), row.id)
+    return ids

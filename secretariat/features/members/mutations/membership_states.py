@@ -1,0 +1,111 @@
+"""Change the state of a membership, at once or on a scheduled date (decision 026)."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import check_not_far_future
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.models import Membership, MembershipState, Party
+from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
+from secretariat.features.members.rules.errors import WrongStateError
+
+
+def change_membership_state(
+    unit: WriteUnit, membership: Membership, state: State, since: date, decided_by: str, reason: str, *, today: date
+) -> None:
+    """Move a membership to another state, recording the date, the deciding committee and the reason.
+
+    A future date schedules the change. Any change scheduled before is cancelled; asking for the current state does only
+    that. Raises ``WrongStateError``, or ``UserError`` if the date is too far off.
+    """
+    state = adapt_state_to_kind(unit.get(Party, membership.party_id).kind, state)
+    scheduled = _load_scheduled_states(unit, membership, today)
+    if scheduled:
+        for row in scheduled:
+            unit.delete(row)
+        if membership.state not in ENDED:
+            membership.left_on = None
+        if state is membership.state:
+            return
+    current_label, new_label = _(membership.state.label), _(state.label)
+    if state not in TRANSITIONS[membership.state]:
+        if membership.state in ENDED:
+            raise WrongStateError(
+                N_("This membership has ended ({state}). Readmit the member instead."), state=current_label
+            )
+        raise WrongStateError(N_("A member cannot go from “{now}” to “{then}”."), now=current_label, then=new_label)
+    check_not_far_future(since, today)
+    if state is State.DECEASED and since > today:
+        raise WrongStateError(N_("{date} is still to come: check the day of the death."), date=format_short_date(since))
+    last = (
+        unit.session.query(MembershipState)
+        .filter_by(membership_id=membership.id)
+        .order_by(MembershipState.since.desc(), MembershipState.id.desc())
+        .first()
+    )
+    if last is not None and since < last.since:
+        raise WrongStateError(
+            N_("The state “{now}” holds since {date}: choose a later day."),
+            now=current_label,
+            date=format_short_date(last.since),
+        )
+    entered = unit.add(
+        MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
+    )
+    if state in ENDED:
+        # Set at once: a member leaving on 31 December must get no dues call for next year, nor be on its rolls.
+        membership.left_on = since
+    if since <= today:
+        _apply_state(membership, entered)
+    elif membership.state_since is None:
+        membership.state_since = min(membership.joined_on or today, today)
+
+
+def apply_scheduled_states(store: Store) -> int:
+    """Apply the scheduled state changes whose date has come, and return their number. Not undoable."""
+    with store.read() as unit:
+        today = store.clock.today(load_time_zone(unit.session))
+        if not _load_due_state_ids(unit.session, today):
+            return 0
+    with store.write(N_("States recorded ahead take effect")) as unit:
+        unit.is_undoable = False
+        due = _load_due_state_ids(unit.session, today)
+        for state_id in due:
+            row = unit.get(MembershipState, state_id)
+            _apply_state(unit.get(Membership, row.membership_id), row)
+        return len(due)
+
+
+def _load_due_state_ids(session: Session, today: date) -> list[int]:
+    """Return the ids of the scheduled states whose date has come, oldest first."""
+    query = (
+        select(MembershipState.id)
+        .join(Membership, Membership.id == MembershipState.membership_id)
+        .where(MembershipState.since > Membership.state_since, MembershipState.since <= today)
+        .order_by(MembershipState.since, MembershipState.id)
+    )
+    return list(session.scalars(query))
+
+
+def _load_scheduled_states(unit: WriteUnit, membership: Membership, today: date) -> list[MembershipState]:
+    rows = unit.session.query(MembershipState).filter_by(membership_id=membership.id)
+    since = membership.state_since
+    return [row for row in rows if row.since > today and (since is None or row.since > since)]
+
+
+def _apply_state(membership: Membership, row: MembershipState) -> None:
+    was_member = membership.state is State.SUSPENDED  # an unknown joining date then stays unknown
+    membership.state, membership.state_since = row.state, row.since
+    if row.state is State.ACTIVE and membership.joined_on is None and not was_member:
+        membership.joined_on = row.since
+    if row.state is State.ACTIVE and row.decided_by and not membership.admitted_by:
+        membership.admitted_by = row.decided_by
+        membership.admitted_on = row.since

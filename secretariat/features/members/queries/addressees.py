@@ -1,0 +1,232 @@
+"""Determine the person and address to which a member's mail goes, by the same rule for every letter."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from operator import attrgetter
+
+from sqlalchemy import Select, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.postal_addresses import (
+    PostalAddress,
+    find_address_error,
+    format_address_lines,
+    get_address_country,
+)
+from secretariat.db.statement_cache import Query, cache_statement
+from secretariat.features.association.queries import NoAssociationError, load_association_detail
+from secretariat.features.members.models import Contact, ContactRole, Membership, Party, PartyAddress
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES, MemberEmailResolver
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind
+from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+
+DUES_RECIPIENT_ROLES = (ContactRoleKind.INVOICING, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
+"""Contact roles that receive an organisation's dues calls, in order of preference."""
+
+_get_template_fields = attrgetter(*TEMPLATE_FACTS)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContactInfo:
+    """Hold a contact together with one of its roles in an organisation."""
+
+    role: ContactRoleKind
+    name: str
+    civility: str
+    first_name: str
+    last_name: str
+    function: str
+
+
+def load_addressees(
+    session: Session,
+    on: date,
+    roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES,
+    party_ids: Collection[int] | None = None,
+    *,
+    contact_ids: Collection[int] = (),
+) -> dict[int, MemberAddressee]:
+    """Load the addressee of all members, or of ``party_ids``, on a date, by party id.
+
+    Args:
+        roles: Contact roles in order of preference. With the invoicing role, a billing address takes precedence.
+        contact_ids: Contacts to use for their organisations unless they have left, at their own e-mail address or none.
+    """
+    people, emails = load_role_holders(session, on, party_ids), MemberEmailResolver(session, on, party_ids)
+    chosen = {}
+    for contact, person in (
+        session.execute(_select_current_contacts(on).where(Contact.id.in_(contact_ids))) if contact_ids else ()
+    ):
+        people[contact.organisation_id] = (copy_fields(ContactInfo, person, role=roles[0], function=contact.function),)
+        chosen[contact.organisation_id] = contact.id, contact.email or person.email
+    kinds = (AddressKind.POSTAL, *((AddressKind.BILLING,) if ContactRoleKind.INVOICING in roles else ()))
+    postal = {
+        address.party_id: address
+        for kind in kinds
+        for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == kind))
+    }
+    try:
+        home = get_address_country(load_association_detail(session).address)
+    except NoAssociationError:  # members can be imported and exported before the association is set up
+        home = "FR"
+    query = select_current_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
+    if party_ids is not None:
+        query = query.where(Party.id.in_(party_ids))
+    addressees = {
+        party.id: build_addressee(
+            party,
+            number=number,
+            email=(
+                chosen[party.id][1]
+                if party.id in chosen
+                else emails.get_organisation_email(party.id, party.email, roles)
+                if party.kind is PartyKind.ORGANISATION
+                else emails.get_person_email(party.id, party.email)
+            ),
+            people=people.get(party.id, ()),
+            postal=postal.get(party.id),
+            home=home,
+            roles=roles,
+        )
+        for party, number in session.execute(query)
+    }
+    return addressees | {
+        party_id: replace(addressees[party_id], contact_id=chosen[party_id][0])
+        for party_id in chosen.keys() & addressees
+    }
+
+
+def find_contact_ids_by_name(session: Session, on: date, names: Mapping[int, str]) -> list[int]:
+    """Return the ids of the current contacts that match ``names``, a map of organisation id to person name."""
+    rows = session.execute(_select_current_contacts(on).where(Contact.organisation_id.in_([*filter(names.get, names)])))
+    return [contact.id for contact, person in rows if person.name == names[contact.organisation_id]]
+
+
+def _select_current_contacts(on: date) -> Select[Contact, Party]:
+    query = select(Contact, Party).join(Party, Party.id == Contact.person_id)
+    return query.where(Contact.until.is_(None) | (Contact.until >= on))
+
+
+def build_addressee(
+    party: Party,
+    *,
+    number: str,
+    email: str,
+    people: Sequence[ContactInfo],
+    postal: PartyAddress | None,
+    home: str,
+    organisation: Party | None = None,
+    roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES,
+) -> MemberAddressee:
+    """Build the addressee of one member. A person representing ``organisation`` is written to at its address.
+
+    ``home`` is the association's country code.
+    """
+    is_organisation = party.kind is PartyKind.ORGANISATION
+    person: ContactInfo | Party | None = party
+    if is_organisation:
+        person = find_contact_by_role(people, *roles) or (people[0] if people else None)
+    civility, first_name, last_name = (person.civility, person.first_name, person.last_name) if person else ("",) * 3
+    address = _build_address(organisation or party, postal, format_polite_name(civility, first_name, last_name))
+    error = find_address_error(address)
+    channel = Channel.PAPER if party.channel is Channel.EMAIL and not email else party.channel
+    return MemberAddressee(
+        party_id=party.id,
+        number=number,
+        name=party.name,
+        sort_key=party.sort_key,
+        is_organisation=is_organisation,
+        civility=civility,
+        first_name=first_name,
+        last_name=last_name,
+        function=person.function if isinstance(person, ContactInfo) else "",
+        representative=person.name if isinstance(person, ContactInfo) else organisation.name if organisation else "",
+        channel=channel,
+        email=email,
+        address=address,
+        address_lines=() if error is not None else format_address_lines(address, home),
+        address_problem=((error.message, dict(error.values)) if error is not None and channel.is_posted else None),
+        facts=_get_template_fields(party),
+    )
+
+
+def load_role_holders(
+    session: Session, on: date, organisation_ids: Collection[int] | None = None
+) -> dict[int, tuple[ContactInfo, ...]]:
+    """Load the contacts that hold a role on a date, in display order, by organisation id."""
+    query = _select_role_holders(on)
+    if organisation_ids is not None:
+        query = query.where(Contact.organisation_id.in_(organisation_ids))
+    by_organisation: dict[int, list[ContactInfo]] = {}
+    for organisation_id, role, name, civility, first_name, last_name, function in session.execute(query):
+        by_organisation.setdefault(organisation_id, []).append(
+            ContactInfo(
+                role=role,
+                name=name,
+                civility=civility,
+                first_name=first_name,
+                last_name=last_name,
+                function=function,
+            )
+        )
+    return {key: tuple(value) for key, value in by_organisation.items()}
+
+
+def find_contact_by_role(people: Sequence[ContactInfo], *roles: ContactRoleKind) -> ContactInfo | None:
+    """Return the contact that holds the first of ``roles`` that anybody holds, or None."""
+    for role in roles:
+        for person in people:
+            if person.role is role:
+                return person
+    return None
+
+
+def find_contact_name_by_role(people: Sequence[ContactInfo], *roles: ContactRoleKind) -> str:
+    """Return the name of the contact that holds the first of ``roles`` that anybody holds, or ``""``."""
+    person = find_contact_by_role(people, *roles)
+    return person.name if person else ""
+
+
+def format_polite_name(civility: str, first_name: str, last_name: str) -> str:
+    """Format a person's name for an address, e.g. « Madame Claire AUBERT »."""
+    return " ".join(part for part in (civility, first_name, last_name.upper()) if part)
+
+
+def _build_address(party: Party, postal: PartyAddress | None, person: str) -> PostalAddress:
+    """Return the postal address if there is one, else the main address, for the attention of the person."""
+    is_organisation = party.kind is PartyKind.ORGANISATION
+    source: Party | PartyAddress = postal or party
+    return copy_fields(
+        PostalAddress,
+        source,
+        name=(postal.name if postal else "") or (party.name if is_organisation else person or party.name),
+        attention=(postal.attention if postal else "") or (person if is_organisation else ""),
+    )
+
+
+@cache_statement
+def _select_role_holders(on: date) -> Query:
+    return (
+        select(
+            Contact.organisation_id,
+            ContactRole.role,
+            Party.name,
+            Party.civility,
+            Party.first_name,
+            Party.last_name,
+            Contact.function,
+        )
+        .join(Party, Party.id == Contact.person_id)
+        .join(ContactRole, ContactRole.contact_id == Contact.id)
+        .where(
+            *(or_(column.is_(None), column <= on) for column in (Contact.since, ContactRole.since)),
+            *(or_(column.is_(None), column >= on) for column in (Contact.until, ContactRole.until)),
+        )
+        .order_by(Contact.organisation_id, Contact.position, Contact.id)
+    )

@@ -1,0 +1,38 @@
+"""Determine how far back the membership history is complete."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import journal_change, journal_entry
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.models import Membership, MembershipState
+from secretariat.features.members.rules import State
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+
+
+def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCoverage:
+    """Load the periods that the list of members covers; a file without members covers only today."""
+    first_entry_at = session.scalar(
+        select(journal_entry.c.at)
+        .join(journal_change, journal_change.c.entry_id == journal_entry.c.id)
+        .where(journal_change.c.table_name == Membership.__tablename__)
+        .order_by(journal_change.c.first_id, journal_change.c.id)
+        .limit(1)
+    )
+    entered_on = min(first_entry_at or now, now).astimezone(ZoneInfo(load_time_zone(session))).date()
+    undated_member = session.scalar(
+        select(Membership.id)
+        .join(MembershipState)
+        .where(Membership.joined_on.is_(None), MembershipState.state == State.ACTIVE)
+        .where(MembershipState.since <= entered_on)
+        .limit(1)
+    )
+    if undated_member is not None:  # earlier years cannot be counted without every joining date
+        return MembershipHistoryCoverage(entered_on)
+    departures = select(Membership.left_on).where(Membership.left_on < entered_on, Membership.joined_on.is_not(None))
+    return MembershipHistoryCoverage(entered_on, tuple(filter(None, session.scalars(departures.distinct()))))

@@ -1,0 +1,309 @@
+"""Define the read-only member data used by screens, documents and other features."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import Reason, _
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value, get_extra_title
+from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
+from secretariat.features.members.rules.filter_criteria import Criterion
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CategoryRow:
+    """Hold a category and its number of memberships."""
+
+    id: int
+    version: int
+    name: str
+    position: int
+    is_voting: bool
+    is_honorary: bool
+    votes: int
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CollegeRow:
+    """Hold a college and its number of memberships."""
+
+    id: int
+    version: int
+    name: str
+    position: int
+    weight: str
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CustomFieldRow(ExtraField):
+    """Hold a custom field and the number of records that use it."""
+
+    id: int
+    version: int
+    position: int
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DomainRow:
+    """Hold a domain of competence and the number of parties tagged with it."""
+
+    id: int
+    name: str
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContactRow(PersonFacts):
+    """Hold a contact of an organisation, with the ``roles`` held on the requested date.
+
+    ``email`` is the address used in the organisation, or else the person's own.
+    """
+
+    id: int
+    version: int
+    organisation_id: int
+    person_id: int
+    name: str
+    function: str
+    roles: tuple[ContactRoleKind, ...]
+    position: int
+    since: date | None
+    until: date | None
+
+    def is_present(self, on: date) -> bool:
+        """Return whether the contact has not left the organisation by a date."""
+        return self.until is None or self.until >= on
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddressRow(AddressFacts):
+    """Hold a postal or billing address in addition to the main address."""
+
+    id: int
+    kind: AddressKind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberHeadcountRow:
+    id: int
+    counted_on: date
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StateRow:
+    """Hold one state change of a membership."""
+
+    state: State
+    since: date
+    decided_by: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MembershipRow:
+    """Hold a period of membership. A party's latest period is its current one."""
+
+    id: int
+    version: int
+    number: str
+    category_id: int
+    category: str
+    college_id: int | None
+    college: str
+    joined_on: date | None
+    left_on: date | None
+    admitted_by: str
+    admitted_on: date | None
+    state: State
+    state_since: date | None
+    states: tuple[StateRow, ...]
+
+    @property
+    def scheduled_state(self) -> StateRow | None:
+        """Return the state change scheduled for a future date, or None."""
+        latest = self.states[0] if self.states else None
+        is_coming = latest is not None and self.state_since is not None and latest.since > self.state_since
+        return latest if is_coming else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConsentRow:
+    id: int
+    purpose: str
+    wording: str
+    given_on: date
+    withdrawn_on: date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberDetail(PartyFacts):
+    """Hold a member's full record, as the editor loads it. Dated lists are ordered latest first.
+
+    ``memberships`` begins with the current one and is empty for a person who is only a contact.
+    """
+
+    id: int
+    version: int
+    kind: PartyKind
+    is_departement_manual: bool
+    parent: str
+    is_archived: bool
+    memberships: tuple[MembershipRow, ...]
+    contacts: tuple[ContactRow, ...]
+    represents: tuple[ContactRow, ...]
+    addresses: tuple[AddressRow, ...]
+    headcounts: tuple[MemberHeadcountRow, ...]
+    domains: tuple[str, ...]
+    consents: tuple[ConsentRow, ...]
+    former_names: tuple[str, ...] = ()
+
+    @property
+    def membership(self) -> MembershipRow | None:
+        return self.memberships[0] if self.memberships else None
+
+    @property
+    def extra_texts(self) -> dict[str, str]:
+        """Return the filled extra fields (e.g. « Parrain ») and the former names as texts, by title."""
+        filled = {
+            get_extra_title(name): format_extra_value(value)
+            for name, value in self.extra.items()
+            if value not in (None, "")
+        }
+        return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
+
+    @property
+    def main_address(self) -> PostalAddress:
+        return copy_fields(PostalAddress, self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavedListRow:
+    """Hold a named member filter."""
+
+    id: int
+    version: int
+    name: str
+    criteria: tuple[Criterion, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuplicatePairRow:
+    """Hold two members that are probably duplicates."""
+
+    one_id: int
+    other_id: int
+    name: str
+    other: str
+    number: str
+    other_number: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberAddressee:
+    """Hold the person and address to which a member's mail goes.
+
+    The fields from ``civility`` to ``function`` describe the person and are empty if an organisation has no contact.
+    ``address_problem`` explains why ``channel`` cannot be used; ``facts`` are the values of ``TEMPLATE_FACTS``.
+    """
+
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    is_organisation: bool
+    civility: str
+    first_name: str
+    last_name: str
+    function: str
+    representative: str
+    channel: Channel
+    email: str
+    address: PostalAddress
+    address_lines: tuple[str, ...]
+    address_problem: Reason | None
+    facts: tuple[Any, ...] = ()
+    contact_id: int | None = None  # set if the user chose this contact
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SimilarRow:
+    """Hold a member that resembles the one being entered. ``score`` is 100 if an identifier is equal."""
+
+    party_id: int
+    number: str
+    name: str
+    postcode: str
+    city: str
+    score: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BulkLine:
+    """Describe a bulk change to one field: its label, the new value as shown and the members affected."""
+
+    field: str
+    label: str
+    value: str
+    changed_count: int
+    same_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AdmissionSummary:
+    """Preview an admission by counting candidates admitted, missing decisions filled in and existing ones.
+
+    ``refused`` names the members who cannot be admitted.
+    """
+
+    admitted_count: int
+    completed_count: int
+    known_count: int
+    refused: tuple[str, ...]
+
+    @property
+    def changed_count(self) -> int:
+        return self.admitted_count + self.completed_count
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BulkSummary:
+    """Preview a bulk change. ``refused`` names the members whose state forbids it."""
+
+    member_count: int
+    changed_count: int
+    lines: tuple[BulkLine, ...]
+    refused: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CardRow:
+    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact (decision 8)."""
+
+    party_id: int
+    number: str
+    name: str
+    holder: str
+    category: str
+    college: str
+    year_label: str
+    valid_until: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CardsDraft:
+    """Hold a snapshot of the association and the membership cards to print."""
+
+    association: AssociationDetail
+    logo: bytes | None
+    year_label: str
+    cards: tuple[CardRow, ...]

@@ -1,0 +1,295 @@
+"""Provide the members service: one method per user action, and the queries of the member screens."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.change_journal import counter
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.queries import load_statutes_on
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.members import queries
+from secretariat.features.members.commands import (
+    AddMember,
+    AdmitMembers,
+    BulkChange,
+    ChangeState,
+    EditMember,
+    NewMemberData,
+    Readmit,
+    SetHeadcount,
+)
+from secretariat.features.members.models import Membership, MembershipState, Party
+from secretariat.features.members.mutations import membership_states
+from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
+from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
+from secretariat.features.members.mutations.rename_and_convert_party import toggle_party_kind
+from secretariat.features.members.queries.duplicates import (
+    find_duplicate_members,
+    load_merge_survivors,
+    load_non_duplicate_pairs,
+)
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
+from secretariat.features.members.rules import (
+    ENDED,
+    NUMBER_SERIES,
+    PartyKind,
+    State,
+    compute_number_width,
+    format_party_name,
+)
+from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.members.service import bulk_admission, bulk_change
+from secretariat.features.members.service.categories_and_colleges import CategoryAndCollegeActions
+from secretariat.features.members.service.contacts_and_consents import ContactActions
+from secretariat.features.members.service.custom_fields import CustomFieldActions
+from secretariat.features.members.service.deletion import remove_parties
+from secretariat.features.members.service.saved_lists import SavedListServiceMixin
+
+_ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
+_RESTORED = (N_("Member {name} brought back"), N_("{count} members brought back"))
+_PERSON, _ORGANISATION = N_("“{name}” is now a person"), N_("“{name}” is now an organisation")
+Tasks = Sequence[tuple[str, date | None]]
+"""Tasks as ``(text, due date or None)``."""
+_DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
+
+
+class MembersService(ContactActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions):
+    """Add, edit and end members, their contacts, categories, colleges and domains of competence.
+
+    ``cancel_dues`` cancels a party's unpaid dues on a date for a reason; ``add_tasks`` creates tasks for a party.
+    """
+
+    categories = query_method(queries.load_categories)
+    colleges = query_method(queries.load_colleges)
+    domains = query_method(queries.load_domains)
+    survivors = query_method(load_merge_survivors)
+    duplicates = query_method(find_duplicate_members)
+
+    def __init__(
+        self,
+        store: Store,
+        *,
+        cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_args: None,
+        add_tasks: Callable[[WriteUnit, int, Tasks], None] = lambda *_args: None,
+    ) -> None:
+        super().__init__(store)
+        self._cancel_dues, self._add_tasks = cancel_dues, add_tasks
+
+    def member(self, party_id: int, on: date | None = None) -> MemberDetail:
+        """Return a member's full record, with contact roles as of ``on`` (default: today)."""
+        with self._store.read() as unit:
+            return queries.load_member_detail(unit.session, party_id, on or self._today(unit))
+
+    def coverage(self) -> MembershipHistoryCoverage:
+        """Return the periods for which the list of members is complete."""
+        with self._store.read() as unit:
+            return load_member_coverage(unit.session, self._store.clock.now())
+
+    def next_number(self) -> str:
+        """Return the number that the next member would get, without reserving it."""
+        with self._store.read() as unit:
+            row = unit.session.query(counter.c.next).filter(counter.c.series == NUMBER_SERIES).first()
+            number = queries.compute_next_member_number(unit.session, row.next if row else 1)
+            return str(number).zfill(compute_number_width(queries.load_latest_numbers(unit.session)))
+
+    def find_similar(
+        self, name: str, postcode: str = "", siret: str = "", email: str = "", except_id: int | None = None
+    ) -> tuple[SimilarRow, ...]:
+        """Return existing members that may duplicate the one being entered, best match first. Advisory only."""
+        with self._store.read() as unit:
+            matches = queries.find_similar_members(
+                unit.session, name=name, postcode=postcode, siret=siret, email=email, except_id=except_id
+            )
+            distinct_pairs = load_non_duplicate_pairs(unit.session) if matches and except_id else set()
+            return tuple(match for match in matches if {match.party_id, except_id} not in distinct_pairs)
+
+    def add_member(self, command: AddMember, tasks: Tasks = ()) -> int:
+        """Add a member with its contacts and return the party id.
+
+        Raises ``NumberTakenError`` or ``NoCategoryError``.
+        """
+        name = format_party_name(command.kind, command.name, command.first_name, command.last_name)
+        with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
+            if command.state is State.ACTIVE:
+                self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
+            party_id = insert_members(unit, [command], self._today(unit))[0]
+            if tasks:
+                self._add_tasks(unit, party_id, tasks)
+            return party_id
+
+    def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:
+        """Add already validated members in one step, and return their party ids in the same order."""
+        with self._store.write(N_("{count} members added"), count=len(members)) as unit:
+            return insert_members(unit, members, self._today(unit))
+
+    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None, tasks: Tasks = ()) -> None:
+        """Change the given fields of a member, and optionally its headcount, in one step.
+
+        Raises ``NumberTakenError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("Member {name} changed"), name="") as unit:
+            party = edit_party(unit, command)
+            if headcount is not None:
+                set_headcount(unit, party.id, headcount.count, headcount.counted_on)
+            if tasks:
+                self._add_tasks(unit, party.id, tasks)
+            unit.label(N_("Member {name} changed"), name=party.name)
+
+    def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:
+        """Convert an organisation to a person or the reverse, since imported lists often get this wrong.
+
+        Raises ``InUseError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("Member {name} changed"), name="") as unit:
+            party = unit.edit(Party, party_id, version)
+            toggle_party_kind(unit, party)
+            is_person = party.kind is PartyKind.PERSON
+            unit.label(_PERSON if is_person else _ORGANISATION, name=party.name)
+
+    def set_headcount(self, command: SetHeadcount) -> None:
+        """Record an organisation's number of jobs on a date."""
+        with self._store.write(N_("Headcount of {name} recorded"), name="") as unit:
+            party = unit.get(Party, command.party_id)
+            unit.label(N_("Headcount of {name} recorded"), name=party.name)
+            set_headcount(unit, party.id, command.count, command.counted_on)
+
+    def change_state(self, command: ChangeState) -> None:
+        """Move a party's current membership to another state.
+
+        Raises ``WrongStateError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("State changed")) as unit:
+            party = unit.get(Party, command.party_id)
+            membership = load_latest_membership(unit, command.party_id)
+            unit.load(Membership, membership.id, command.version)
+            unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
+            if command.state is State.ACTIVE and membership.state in (State.PROSPECT, State.CANDIDATE):
+                decided = command.decided_by or membership.admitted_by or membership.admitted_on
+                self._check_admission_decided(unit, decided)
+            today = self._today(unit)
+            if command.since > today:
+                unit.label(
+                    N_("{name}: “{state}” from {day}; the state stays until then"),
+                    name=party.name,
+                    state=_(command.state.label),
+                    day=format_short_date(command.since),
+                )
+            membership_states.change_membership_state(
+                unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
+            )
+            if command.cancels_dues and command.state in ENDED:
+                self._cancel_dues(unit, party.id, today, command.reason or _(command.state.label))
+
+    def apply_scheduled_states(self) -> int:
+        """Apply the scheduled membership state changes whose date has come, and return their number."""
+        return membership_states.apply_scheduled_states(self._store)
+
+    def readmit(self, command: Readmit) -> int:
+        """Open a new membership for a member who left, and return its id.
+
+        Raises ``WrongStateError`` or ``NotAdmittedError``.
+        """
+        with self._store.write(N_("Member readmitted")) as unit:
+            party = unit.get(Party, command.party_id)
+            unit.label(N_("{name} readmitted"), name=party.name)
+            if command.state is State.ACTIVE:
+                self._check_admission_decided(unit, command.admitted_by or command.admitted_on)
+            last = load_latest_membership(unit, command.party_id)
+            if last.state not in ENDED:
+                raise WrongStateError(N_("“{name}” is still a member: change the state instead."), name=party.name)
+            if last.left_on is not None and command.joined_on < last.left_on:
+                raise WrongStateError(N_("A member comes back after having left: choose a later day."))
+            party.is_archived = False
+            admitted_on = command.admitted_on or (command.joined_on if command.admitted_by else None)
+            membership = unit.save(
+                Membership, None, command, number=last.number, admitted_on=admitted_on, state_since=command.joined_on
+            )
+            unit.add(
+                MembershipState(
+                    membership_id=membership.id,
+                    state=command.state,
+                    since=command.joined_on,
+                    decided_by=command.admitted_by,
+                )
+            )
+            return membership.id
+
+    def archive_members(self, party_ids: Sequence[int], *, archived: bool = True) -> None:
+        """Archive members without deleting anything, or restore them if ``archived`` is false."""
+        with self._store.write("") as unit:
+            rows = [unit.load(Party, party_id) for party_id in party_ids]
+            _set_journal_label(unit, rows, _ARCHIVED if archived else _RESTORED)
+            for row in rows:
+                row.is_archived = archived
+
+    def delete_members(self, party_ids: Sequence[int]) -> None:
+        """Delete members and the persons who were only their contacts.
+
+        Raises ``InUseError`` if dues or meetings reference one of them.
+        """
+        with self._store.write("") as unit:
+            rows = [unit.load(Party, party_id) for party_id in party_ids]
+            _set_journal_label(unit, rows, _DELETED)
+            remove_parties(unit, rows)
+
+    def preview_bulk_change(self, command: BulkChange) -> BulkSummary:
+        """Summarize, field by field, the effect of a bulk change without applying it."""
+        with self._store.read() as unit:
+            return bulk_change.summarize_bulk_change(unit, command)
+
+    def bulk_change(self, command: BulkChange) -> int:
+        """Change many members in one step and return how many actually changed.
+
+        Raises ``WrongStateError`` or ``NotAdmittedError``.
+        """
+        with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
+            if command.state is State.ACTIVE and bulk_change.has_pending_admission(unit, command.party_ids):
+                self._check_admission_decided(unit, command.decided_by)
+            changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
+            unit.label(N_("{count} members changed"), count=changed)
+            return changed
+
+    def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
+        """Summarize the effect of admitting several members without applying it."""
+        with self._store.read() as unit:
+            return bulk_admission.summarize_admission(unit, command)
+
+    def admit_members(self, command: AdmitMembers) -> int:
+        """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
+        with self._store.write("") as unit:
+            assert command.admitted_on is not None
+            self._check_not_future(unit, command.admitted_on)
+            changed = bulk_admission.apply_admission(unit, command, self._today(unit))
+            if len(command.party_ids) == 1:
+                unit.label(N_("{name} admitted"), name=unit.get(Party, command.party_ids[0]).name)
+            else:
+                unit.label(N_("{count} members admitted"), count=changed)
+            return changed
+
+    def _check_admission_decided(self, unit: ReadUnit, decision: object) -> None:
+        """Raise ``NotAdmittedError`` if the statutes require a board decision and there is none."""
+        statutes = load_statutes_on(unit.session, MeetingKind.ORDINARY, self._today(unit))
+        if statutes.admissions_by_board and not decision:
+            raise NotAdmittedError(
+                N_("The board decides admissions: say who admitted and when, or record a candidate until then.")
+            )
+
+    def _check_not_future(self, unit: ReadUnit, since: date) -> None:
+        if since > self._today(unit):
+            raise WrongStateError(N_("This day is still to come: record the admission on its day."))
+
+
+def _set_journal_label(unit: WriteUnit, rows: Sequence[Party], messages: tuple[str, str]) -> None:
+    singular, plural = messages
+    if len(rows) == 1:
+        unit.label(singular, name=rows[0].name)
+    else:
+        unit.label(plural, count=len(rows))

@@ -1,0 +1,133 @@
+"""Delete member records permanently, provided that nothing else references them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from secretariat.core.i18n import N_
+from secretariat.db.model_base import Base, Record
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.models import (
+    DELETE_WITH_PARTY,
+    Consent,
+    Contact,
+    ContactRole,
+    Headcount,
+    Membership,
+    MembershipState,
+    NonDuplicatePair,
+    Party,
+    PartyAddress,
+    PartyDomain,
+    PartyName,
+)
+from secretariat.features.members.rules.errors import InUseError
+
+_MEMBER_TABLES = frozenset(
+    kind.__tablename__
+    for kind in (
+        Party,
+        PartyAddress,
+        Headcount,
+        Membership,
+        MembershipState,
+        PartyDomain,
+        Contact,
+        ContactRole,
+        Consent,
+        PartyName,
+        NonDuplicatePair,
+    )
+)
+_PERSON_TABLES = frozenset(kind.__tablename__ for kind in (Consent, PartyName))
+_CHUNK = 500
+
+
+def find_referenced_ids(
+    unit: WriteUnit, kind: type[Record], ids: Sequence[int], *, ignored_tables: Collection[str] = ()
+) -> set[int]:
+    """Return the ids that a foreign key in any table references, except in ``ignored_tables``."""
+    referenced: set[int] = set()
+    for table in Base.metadata.sorted_tables:
+        if table.name in ignored_tables:
+            continue
+        for key in table.foreign_keys:
+            if key.column.table.name != kind.__tablename__:
+                continue
+            for start in range(0, len(ids), _CHUNK):
+                query = unit.session.query(key.parent).filter(key.parent.in_(ids[start : start + _CHUNK])).distinct()
+                referenced.update(id_ for (id_,) in query)
+    return referenced
+
+
+def check_row_unreferenced(unit: WriteUnit, kind: type[Record], row_id: int, name: str) -> None:
+    """Raise ``InUseError`` if any table references the row."""
+    if find_referenced_ids(unit, kind, [row_id]):
+        raise InUseError(N_("“{name}” is in use: move those who have it to another one first."), name=name)
+
+
+def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
+    """Delete members with all their member data, and the persons who were only their contacts.
+
+    Raises ``InUseError`` for the first one referenced by dues, payments, events, committees or meetings.
+    """
+    ids = [party.id for party in parties]
+    memberships = unit.session.query(Membership).filter(Membership.party_id.in_(ids)).all()
+    owner = {membership.id: membership.party_id for membership in memberships}
+    _delete_dependent_rows(unit, ids)
+    used = find_referenced_ids(unit, Party, ids, ignored_tables=_MEMBER_TABLES)
+    used |= {owner[id_] for id_ in find_referenced_ids(unit, Membership, list(owner), ignored_tables=_MEMBER_TABLES)}
+    for party in parties:
+        if party.id in used:
+            raise InUseError(
+                N_(
+                    "“{name}” has dues, events, mandates or meetings: end the membership "
+                    "(resigned, struck off…) or archive it instead."
+                ),
+                name=party.name,
+            )
+    for child in unit.session.query(Party).filter(Party.parent_id.in_(ids)).all():
+        child.parent_id = None
+    contacts = (
+        unit.session.query(Contact)
+        .filter(Contact.organisation_id.in_(ids) | Contact.person_id.in_(ids))
+        .order_by(Contact.id)
+        .all()
+    )
+    persons = {contact.person_id for contact in contacts} - set(ids)
+    _delete(unit, ContactRole, "contact_id", [contact.id for contact in contacts])
+    for contact in contacts:
+        unit.session.delete(contact)
+    unit.session.flush()
+    _delete(unit, MembershipState, "membership_id", list(owner))
+    for membership in memberships:
+        unit.session.delete(membership)
+    unit.session.flush()
+    orphans = sorted(persons - find_referenced_ids(unit, Party, sorted(persons), ignored_tables=_PERSON_TABLES))
+    to_delete = [*parties, *unit.session.query(Party).filter(Party.id.in_(orphans)).order_by(Party.id)]
+    deleted_ids = [party.id for party in to_delete]
+    for kind in (PartyAddress, Headcount, PartyDomain, Consent, PartyName):
+        _delete(unit, kind, "party_id", deleted_ids)
+    for column in (NonDuplicatePair.one_id, NonDuplicatePair.other_id):
+        _delete(unit, NonDuplicatePair, column.key, deleted_ids)
+    for party in to_delete:
+        unit.session.delete(party)
+    unit.session.flush()
+
+
+def _delete_dependent_rows(unit: WriteUnit, party_ids: Sequence[int]) -> None:
+    """Delete the parties' :data:`DELETE_WITH_PARTY` rows, and clear other references to them in those tables."""
+    kinds = {mapper.local_table: mapper.class_ for mapper in Base.registry.mappers}
+    for table in reversed(Base.metadata.sorted_tables):
+        if owner := next((column.name for column in table.columns if column.info == DELETE_WITH_PARTY), ""):
+            kind = kinds[table]
+            _delete(unit, kind, owner, party_ids)
+            for column in (key.parent for key in table.foreign_keys if key.column.table.name == Party.__tablename__):
+                for row in unit.session.query(kind).filter(column.in_(party_ids)).all():
+                    setattr(row, column.name, None)
+
+
+def _delete(unit: WriteUnit, kind: type[Record], column: str, ids: Sequence[int]) -> None:
+    for row in unit.session.query(kind).filter(getattr(kind, column).in_(ids)).order_by(kind.id).all():
+        unit.session.delete(row)
+    unit.session.flush()

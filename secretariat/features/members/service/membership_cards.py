@@ -1,0 +1,81 @@
+"""Select and print membership cards."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from secretariat.core.progress import Progress
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
+from secretariat.features.members.membership_card_pdf import write_cards
+from secretariat.features.members.queries.membership_cards import load_cards_draft
+from secretariat.features.members.rows import CardsDraft
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PrintedCards:
+    """Hold the number of cards and pages printed."""
+
+    cards: int
+    pages: int
+
+
+class CardsService(BaseService):
+    """Produce membership cards. Printing does not change any data."""
+
+    def draft(
+        self,
+        *,
+        year: int | None = None,
+        party_ids: Collection[int] | None = None,
+        with_contacts: bool = False,
+    ) -> CardsDraft:
+        """Load one card per active member, sorted by name, or one per contact if ``with_contacts``.
+
+        ``year`` is the membership year (default: the current one); ``party_ids`` limits the members.
+        """
+        with self._store.read() as unit:
+            association = association_queries.load_association_detail(unit.session)
+            today = self._store.clock.today(association.time_zone)
+            day = today if year is None else _compute_year_start(association, year)
+            return load_cards_draft(unit.session, day, party_ids, with_contacts=with_contacts)
+
+    def print_cards(
+        self,
+        draft: CardsDraft,
+        target: Path,
+        *,
+        sheet: str = "C32011",
+        start_cell: int = 1,
+        offset_mm: tuple[float, float] = (0.0, 0.0),
+        progress: Progress | None = None,
+    ) -> PrintedCards:
+        """Write the membership cards to a PDF, and return the card and page counts.
+
+        Args:
+            sheet: Product code of the pre-cut card sheet.
+            start_cell: First cell to use on the first sheet, from 1.
+            offset_mm: Printer alignment correction.
+        """
+        cards = [build_membership_card(draft, row) for row in draft.cards]
+        pages = write_cards(
+            target,
+            build_card_issuer(draft),
+            cards,
+            sheet=sheet,
+            start_cell=start_cell,
+            offset_mm=offset_mm,
+            progress=progress,
+        )
+        return PrintedCards(cards=len(cards), pages=pages)
+
+
+def _compute_year_start(association: AssociationDetail, year: int) -> date:
+    month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
+    return date(year, month, 1)

@@ -1,0 +1,132 @@
+"""Edit the member categories and the voting colleges."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.ui.statutes.rule_fields import StatuteCountField
+from secretariat.features.members.commands import SaveCategory, SaveCollege
+from secretariat.features.members.rows import CategoryRow, CollegeRow
+from secretariat.features.members.rules import parse_exact_share
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_card import CardList, RecordEditCard
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.validated_form_grid import make_field_validator
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class CategoriesSection(SettingsSection):
+    """Show one card per category and college. Those in use cannot be removed."""
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        super().__init__(
+            context,
+            window,
+            _("Categories and colleges"),
+            _("A category decides the scale of dues and the right to vote; a college groups voters for elections."),
+        )
+        self.categories, self.colleges = (
+            CardList(context.drafts, kind, partial(card_class, self), empty=_("None yet."), spacing=8)
+            for kind, card_class in (("category", MemberCategoryCard), ("college", CollegeCard))
+        )
+        self.add_category = button(_("Add a category"), icon="plus", on=self.categories.add)
+        self.add_college = button(_("Add a college"), icon="plus", on=self.colleges.add)
+        self.body.add(row(label(_("Categories"), "sub"), None, self.add_category), self.categories)
+        self.weights = label("", "muted", wrap=True)
+        self.body.add(8, row(label(_("Colleges"), "sub"), None, self.add_college), self.weights, self.colleges, None)
+
+    def load(self) -> None:
+        self.run_query(lambda app: (app.members.categories(), app.members.colleges()), self._show)
+
+    def _show(self, result: tuple[Sequence[CategoryRow], Sequence[CollegeRow]]) -> None:
+        categories, colleges = result
+        self.weights.setText(_describe_weights(colleges))
+        self.categories.show_rows(categories)
+        self.colleges.show_rows(colleges)
+
+
+class _GroupCard(RecordEditCard):
+    """Edit a category or a college on one line."""
+
+    record: CategoryRow | CollegeRow | None
+
+    def __init__(self, section: CategoriesSection, record: CategoryRow | CollegeRow | None, position: int) -> None:
+        super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
+        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 8, required=True)
+
+    def finish(self, draft: str, boxes: Mapping[str, QCheckBox]) -> None:
+        """Add the card's footer with the member count, once its fields hold the saved values."""
+        used = self.record.used_count if self.record is not None else 0
+        self.add_footer(draft, ngettext("{count} member", "{count} members", used), boxes).setEnabled(not used)
+
+
+class MemberCategoryCard(_GroupCard):
+    """Edit a member category and its voting rights."""
+
+    def __init__(self, section: CategoriesSection, record: CategoryRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position)
+        votes = StatuteCountField(may_be_none=False)
+        votes.set_value(record.votes if record else 1)
+        self.form.add("votes", _("Votes each"), votes, 4)
+        self.is_voting, self.is_honorary = QCheckBox(_("votes")), QCheckBox(_("honorary, never owes dues"))
+        self.is_voting.setChecked(record is None or record.is_voting)
+        self.is_honorary.setChecked(record is not None and record.is_honorary)
+        self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
+
+    def build_command(self, row_id: int | None, version: int | None) -> SaveCategory:
+        return SaveCategory(
+            id=row_id,
+            version=version,
+            position=self.position,
+            is_voting=self.is_voting.isChecked(),
+            is_honorary=self.is_honorary.isChecked(),
+            **self.form.values(),
+        )
+
+    def execute_command(self, app: Application, command: SaveCategory) -> None:
+        app.members.save_category(command)
+
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.members.remove_category(row_id)
+
+
+class CollegeCard(_GroupCard):
+    """Edit a college and its voting weight."""
+
+    def __init__(self, section: CategoriesSection, record: CollegeRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position)
+        weight = QLineEdit(record.weight if record else "")
+        weight.setPlaceholderText("3/5")
+        self.form.add("weight", _("Weight in the result"), weight, 4, check=make_field_validator(parse_exact_share))
+        self.finish(draft, {})
+
+    def build_command(self, row_id: int | None, version: int | None) -> SaveCollege:
+        return SaveCollege(id=row_id, version=version, position=self.position, **self.form.values())
+
+    def execute_command(self, app: Application, command: SaveCollege) -> None:
+        app.members.save_college(command)
+
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.members.remove_college(row_id)
+
+
+def _describe_weights(colleges: Sequence[CollegeRow]) -> str:
+    """Return a sentence on whether the weights of the colleges add up to 1."""
+    weights = [Fraction(college.weight) for college in colleges if college.weight]
+    if not weights:
+        return _("Without weights, all votes are counted together.")
+    if len(weights) < len(colleges):
+        return _("Give every college its weight, or none: one without it counts for nothing in a vote by college.")
+    missing = 1 - sum(weights)
+    if missing:
+        return _("The weights do not make the whole yet: {missing} is missing.", missing=missing)
+    return _("The weights make the whole.")

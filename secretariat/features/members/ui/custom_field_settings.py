@@ -1,0 +1,78 @@
+"""Edit the custom fields that the association adds to member records."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.members.commands import SaveCustomField
+from secretariat.features.members.rows import CustomFieldRow
+from secretariat.features.members.rules.extra_fields import EXTRA_KIND_LABELS, ExtraKind
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_card import CardList, RecordEditCard
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class CustomFieldsSection(SettingsSection):
+    """Show one card per custom field, each with its own Save button."""
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        super().__init__(
+            context,
+            window,
+            _("Fields of the association"),
+            _(
+                "What you want to know of your members and no field holds yet: it is typed on their record, and can be "
+                "a column, a filter, and a column of your files."
+            ),
+        )
+        self.fields = CardList(
+            context.drafts, "own_field", partial(CustomFieldCard, self), empty=_("None yet."), spacing=8
+        )
+        self.head.addWidget(button(_("Add a field"), icon="plus", on=self.fields.add))
+        self.body.add(self.fields, None)
+
+    def load(self) -> None:
+        self.run_query(lambda app: app.members.custom_fields(), self.fields.show_rows)
+
+
+class CustomFieldCard(RecordEditCard):
+    """Edit the name, type and choices of a custom field."""
+
+    record: CustomFieldRow | None
+
+    def __init__(self, section: CustomFieldsSection, record: CustomFieldRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
+        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 7, required=True)
+        self.kind = EnumField(ExtraKind, EXTRA_KIND_LABELS)
+        self.kind.set_value(record.kind if record else ExtraKind.TEXT)
+        self.form.add("kind", _("Holds"), self.kind, 5)
+        choices = TagsEdit(name=_("Choices"))
+        choices.set_value(record.choices if record else ())
+        self.form.add("choices", _("Choices"), choices, 12, help=_("Enter after each one"))
+        self.kind.currentIndexChanged.connect(self._show_choices)
+        self._show_choices()
+        used = record.used_count if record is not None else 0
+        remove = self.add_footer(draft, ngettext("{count} record", "{count} records", used), {})
+        remove.setToolTip(_("What the records hold stays among their notes"))
+
+    def _show_choices(self, _index: int = 0) -> None:
+        self.form.fields["choices"].setVisible(self.kind.value() is ExtraKind.CHOICE)
+
+    def build_command(self, row_id: int | None, version: int | None) -> SaveCustomField:
+        return SaveCustomField(id=row_id, version=version, position=self.position, **self.form.values())
+
+    def execute_command(self, app: Application, command: SaveCustomField) -> None:
+        app.members.save_custom_field(command)
+
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.members.remove_custom_field(row_id)

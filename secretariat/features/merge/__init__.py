@@ -1,0 +1,8 @@
+"""Merge and unmerge duplicate records, and handle a contact's change of employer or death."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "committees", "dues", "events", "mail", "meetings", "members", "privacy", "tasks"),
+)

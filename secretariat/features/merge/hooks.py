@@ -1,0 +1,28 @@
+"""Register what the merge feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.merge import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import COMMIT_VALIDATORS
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.merge.merged_record_write_check import check_no_write_to_absorbed
+
+    check_no_write_to_absorbed(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.merge import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("merge",), _add_commands))

@@ -1,0 +1,64 @@
+"""Reject writes to an absorbed record, such as those of a form opened before the merge."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.model_base import Base
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.models import Party, PartyMerge
+
+# Columns that may change as a side effect of an action on another record.
+_SIDE_EFFECT_COLUMNS = frozenset(column.key for column in (Party.extra, Party.parent_id, Party.version))
+_MAX_FILTER_IDS = 500
+"""Above this many references, as in an import, reading all merges is faster than filtering by id."""
+
+
+def check_no_write_to_absorbed(unit: WriteUnit) -> None:
+    """Raise ``UserError`` if an action changes or links a row to a record absorbed by a merge.
+
+    Rows of meetings may still refer to it.
+    """
+    if unit.kind != "do" or any(change.table == PartyMerge.__tablename__ for change in unit.row_changes):
+        return
+    if not (references := set(_iter_party_references(unit))):
+        return
+    query = select(PartyMerge.absorbed_id, PartyMerge.kept_id)
+    if len(references) <= _MAX_FILTER_IDS:
+        query = query.where(PartyMerge.absorbed_id.in_({id_ for _table, id_ in references}))
+    for absorbed_id, kept_id in unit.session.execute(query):
+        from secretariat.features.merge.queries.fk_policy import SEALED_TABLES
+
+        if any(id_ == absorbed_id and table not in SEALED_TABLES for table, id_ in references):
+            raise UserError(
+                N_("The record “{name}” was merged with “{kept}” meanwhile: do this on that one."),
+                name=unit.get(Party, absorbed_id).name,
+                kept=unit.get(Party, kept_id).name,
+            )
+
+
+def _iter_party_references(unit: WriteUnit) -> Iterator[tuple[str, int]]:
+    """Yield (table, party id) for each party that the action changed or linked a row to."""
+    for change in (
+        row_change
+        for row_change in unit.row_changes
+        if row_change.operation in ("insert", "update") and row_change.after
+    ):
+        if (
+            change.table == Party.__tablename__
+            and change.operation == "update"
+            and change.after.keys() - _SIDE_EFFECT_COLUMNS
+        ):
+            yield change.table, change.first_id
+        yield from ((change.table, id_) for name in _get_party_columns(change.table) if (id_ := change.after.get(name)))
+
+
+@cache
+def _get_party_columns(table: str) -> tuple[str, ...]:
+    keys = Base.metadata.tables[table].foreign_keys
+    return tuple(key.parent.name for key in keys if key.column.table is Party.__table__)

@@ -1,0 +1,99 @@
+"""Find out whether a queued message is addressed to someone who has died."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import bindparam, select
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import is_named_in, split_words
+from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage, load_message_content
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules import State
+
+DEATH_RECORDED = N_("Death of {person} recorded")
+"""Only this journal message distinguishes a contact's death from a departure (decision 053)."""
+
+# Built once, on plain columns: these run before every e-mail.
+_contact, _membership, _change = Contact.__table__.c, Membership.__table__.c, journal_change.c
+_LATEST_STATE = select(_membership.state).order_by(_membership.id.desc()).limit(1)
+_STATE_OF_PARTY = _LATEST_STATE.where(_membership.party_id == bindparam("party_id"))
+_CONTACTS_DECEASED_AS_MEMBERS = select(_contact.person_id, _contact.email).where(
+    _contact.organisation_id == bindparam("party_id"),
+    _contact.until.is_(None) | (_contact.until >= bindparam("queued_on")),
+    _LATEST_STATE.where(_membership.party_id == _contact.person_id).scalar_subquery() == State.DECEASED,
+)
+_QUEUING_ENTRY = select(_change.entry_id).where(
+    _change.table_name == Mailing.__tablename__,
+    _change.first_id == bindparam("mailing_id"),
+    _change.operation == "insert",
+)
+_DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
+    journal_entry.c.id > _QUEUING_ENTRY.order_by(_change.entry_id).limit(1).scalar_subquery(),
+    journal_entry.c.message == DEATH_RECORDED,
+    journal_entry.c.kind == "do",
+    journal_entry.c.undone_by.is_(None),
+)
+
+
+def is_for_deceased(message: PendingMessage) -> bool:
+    """Return whether one of the recipients has died, be it a member or the contact addressed at an organisation."""
+    execute = message.session.connection().execute
+    for party_id in message.party_ids:
+        values = {"party_id": party_id, "queued_on": message.mailing.created_at.date()}
+        if execute(_STATE_OF_PARTY, values).scalar() is State.DECEASED:
+            return True
+        for person_id, email in execute(_CONTACTS_DECEASED_AS_MEMBERS, values).all():
+            if _is_addressed_to(message, person_id, email):
+                return True
+    is_for_guest = 0 in message.party_ids
+    return any(
+        person_id in message.party_ids
+        or ((is_for_guest or organisation_id in message.party_ids) and _is_addressed_to(message, person_id, email))
+        for organisation_id, person_id, email in _find_deceased_contacts(message)
+    )
+
+
+def _find_deceased_contacts(message: PendingMessage) -> Iterator[tuple[int, int, str]]:
+    """Yield (organisation id, person id, work e-mail) for each contact whose death was recorded after the queuing.
+
+    Earlier deaths are left out: a successor may have taken over the address.
+    """
+    session = message.session
+    for entry_id in session.connection().scalars(_DEATHS_SINCE_QUEUING, {"mailing_id": message.mailing.id}).all():
+        for change in load_row_changes(session, entry_id):
+            if change.table != Contact.__tablename__ or not change.before:
+                continue
+            if change.operation == "delete":
+                yield change.before["organisation_id"], change.before["person_id"], change.before["email"]
+            elif "until" in change.before and (contact := session.get(Contact, change.first_id)) is not None:
+                yield contact.organisation_id, contact.person_id, contact.email
+
+
+def _is_addressed_to(message: PendingMessage, person_id: int, work_email: str) -> bool:
+    person = message.session.get(Party, person_id)
+    if person is None:
+        return False
+    if "@" in message.address:
+        is_own_address = message.address.casefold() in (work_email.casefold(), person.email.casefold())
+        return is_own_address or _greets_at_general_address(message, person)
+    return is_named_in(person.name, message.address)
+
+
+def _greets_at_general_address(message: PendingMessage, person: Party) -> bool:
+    """Return whether an e-mail goes to the organisation's own address and names the person in its first line."""
+    session = message.session
+    record = session.get(Message, message.message_id) if message.message_id else None
+    if record is None or record.party_id is None:
+        return False
+    organisation = session.get_one(Party, record.party_id)
+    if organisation.email.casefold() != message.address.casefold():
+        return False
+    greeting = load_message_content(session, record).text.partition("\n")[0]
+    return any(
+        is_named_in(name, greeting, ignored=split_words(organisation.name))
+        for name in (person.first_name, person.last_name)
+    )

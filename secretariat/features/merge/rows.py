@@ -1,0 +1,180 @@
+"""Define the previews of a merge, an unmerge and a change of employer."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.features.merge.rules import ComparedValue
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordCard:
+    """Identify a record among duplicates; ``detail`` gives its number and membership status."""
+
+    id: int
+    version: int
+    name: str
+    number: str
+    detail: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FieldComparison:
+    """Hold one field of both records; ``source`` is the id of the record whose value is proposed."""
+
+    key: str
+    title: str
+    kept: ComparedValue
+    absorbed: ComparedValue
+    source: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuplicateDueOption:
+    """Hold one of two dues for the same year; ``invoice`` is its invoice number, if any."""
+
+    id: int
+    reference: str
+    amount: Decimal
+    paid: Decimal
+    invoice: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuplicateDues:
+    """Hold both records' dues for a year, the kept record's first; ``staying`` is the proposed id."""
+
+    year: str
+    calls: tuple[DuplicateDueOption, DuplicateDueOption]
+    staying: int
+
+    def pick_due_to_keep(self, chosen: Collection[int]) -> tuple[DuplicateDueOption, DuplicateDueOption]:
+        """Return (due to keep, due to cancel), preferring an id in ``chosen`` over the proposal."""
+        staying, other = sorted(self.calls, key=lambda due: (due.id not in chosen, due.id != self.staying))
+        return staying, other
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergeEffect:
+    """Describe one effect of a merge or unmerge; ``rows`` lists the items concerned."""
+
+    icon: str
+    title: str
+    detail: str = ""
+    rows: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergePreview:
+    """Hold two records side by side, with their differing and ``same`` fields and the merge's effects.
+
+    ``signs`` are the shared fields that suggest a duplicate, ``doubt`` the evidence against it, and ``obstacle`` the
+    reason why merging is impossible now. ``can_swap`` is False if only one is a member.
+    """
+
+    kept: RecordCard
+    absorbed: RecordCard
+    is_person: bool
+    can_swap: bool
+    signs: tuple[str, ...]
+    doubt: str
+    obstacle: str
+    differences: tuple[FieldComparison, ...]
+    same: tuple[FieldComparison, ...]
+    duplicate_dues: tuple[DuplicateDues, ...]
+    effects: tuple[MergeEffect, ...]
+    currency: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergeRow:
+    """Describe a merge by the absorbed record's name and number; ``kept`` is the kept record's name."""
+
+    id: int
+    kept_id: int
+    absorbed_id: int
+    name: str
+    number: str
+    kept: str
+    merged_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnmergePreview:
+    """Hold the data that ``returns`` to the absorbed record, that ``stays``, and any ``obstacle``."""
+
+    merge: MergeRow
+    returns: tuple[MergeEffect, ...]
+    stays: tuple[MergeEffect, ...]
+    obstacle: str
+
+    @property
+    def sections(self) -> tuple[tuple[str, tuple[MergeEffect, ...]], ...]:
+        """Return the non-empty (title, effects) sections of the preview."""
+        # the two records often have the same name
+        number = self.merge.number and _("No. {number}", number=self.merge.number)
+        both = (
+            (_("Goes back to {name}", name=" · ".join(filter(None, (self.merge.name, number)))), self.returns),
+            (_("Done since: stays with {name}", name=self.merge.kept), self.stays),
+        )
+        return tuple(part for part in both if part[1])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContactAffiliation:
+    """Describe a registration, club or seat that a person holds through an organisation.
+
+    ``follows`` proposes to move it with the person; the user has a choice only if ``is_open``.
+    """
+
+    id: int
+    title: str
+    detail: str
+    follows: bool = False
+    is_open: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Colleague:
+    """Describe another contact of the organisation being left."""
+
+    id: int
+    name: str
+    is_alternate: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepartureImpact:
+    """Hold the roles and registrations affected when a contact leaves an organisation.
+
+    ``colleagues`` are the possible successors as representative, alternates first. ``assembly`` is the title of the
+    next general assembly, and ``is_convened`` whether its convocation was sent. ``others`` are the further roles that a
+    death ends.
+    """
+
+    contact_id: int
+    version: int
+    name: str
+    function: str
+    former_firm: RecordCard
+    is_representative: bool
+    colleagues: tuple[Colleague, ...]
+    assembly: str
+    is_convened: bool
+    registrations: tuple[ContactAffiliation, ...]
+    clubs: tuple[ContactAffiliation, ...]
+    seats: tuple[ContactAffiliation, ...]
+    others: tuple[ContactAffiliation, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Namesake:
+    """Describe a current contact who has the name being typed."""
+
+    contact_id: int
+    name: str
+    organisation: str

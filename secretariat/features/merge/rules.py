@@ -1,0 +1,81 @@
+"""Define the merge errors and the rules that pick a value and recognise the same person."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Protocol
+
+from secretariat.core.errors import UserError
+from secretariat.core.text_normalization import name_key
+from secretariat.features.members.rules import ENDED, State
+
+
+class CannotMergeError(UserError):
+    """Raised when two records cannot be merged, or not now."""
+
+
+class PartyKindMismatchError(CannotMergeError):
+    """Raised when merging a person with an organisation."""
+
+
+class CannotUnmergeError(UserError):
+    """Raised when a merge cannot be undone, or not now."""
+
+
+class MergeBlockedByMeetingError(CannotMergeError, CannotUnmergeError):
+    """Raised when one of the records is on the roll of a meeting in progress."""
+
+
+class ContactChangeError(UserError):
+    """Raised when a contact's move, departure or succession is not possible."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ComparedValue:
+    """Hold one record's display text for a field; ``note`` gives its owner or date.
+
+    ``recency`` is greater for newer values. ``is_weak`` marks a default value or one that belongs to a contact.
+    """
+
+    text: str
+    note: str = ""
+    recency: int = 0
+    is_weak: bool = False
+
+
+def is_preferred_value(value: ComparedValue, than: ComparedValue) -> bool:
+    """Return whether a merge should prefer ``value``: filled first, then not weak, then more recent."""
+    return (bool(value.text), not value.is_weak, value.recency) > (bool(than.text), not than.is_weak, than.recency)
+
+
+def rank_membership_state(state: State) -> int:
+    """Rank a membership state for a merge: 2 for a member, 1 for an applicant, 0 if ended."""
+    return 0 if state in ENDED else 2 if state in (State.ACTIVE, State.SUSPENDED) else 1
+
+
+class ContactIdentity(Protocol):
+    """Expose the name and e-mail address of a contact."""
+
+    @property
+    def first_name(self) -> str: ...
+    @property
+    def last_name(self) -> str: ...
+    @property
+    def email(self) -> str: ...
+
+
+def is_same_person(contact: ContactIdentity, other: ContactIdentity) -> bool:
+    """Return whether two contacts have the same name, or the same e-mail and a partly matching name.
+
+    Colleagues who share an address such as « accueil@ » remain distinct.
+    """
+    firsts, lasts = (
+        (name_key(contact.first_name), name_key(other.first_name)),
+        (name_key(contact.last_name), name_key(other.last_name)),
+    )
+    if firsts[0] + lasts[0] and firsts[0] + lasts[0] in (firsts[1] + lasts[1], lasts[1] + firsts[1]):
+        return True
+    if not contact.email or contact.email.lower() != other.email.lower():
+        return False
+    short, long = sorted(firsts, key=len)
+    return bool(short and short == long) or (long.startswith(short) and (lasts[0] == lasts[1] or not all(lasts)))

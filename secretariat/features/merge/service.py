@@ -1,0 +1,188 @@
+"""Preview and perform merges, unmerges, changes of employer and the recording of deaths."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import N_, _
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.members import queries as members
+from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
+from secretariat.features.members.mutations.edit_member import load_latest_membership
+from secretariat.features.members.mutations.membership_states import change_membership_state
+from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.merge import queries
+from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath
+from secretariat.features.merge.mutations import change_employer
+from secretariat.features.merge.mutations.merge_records import apply_merge
+from secretariat.features.merge.mutations.record_death import PromoteWaiting, record_death
+from secretariat.features.merge.mutations.unmerge_records import unmerge_records
+from secretariat.features.merge.queries import employer_change_impact, merge_preview, unmerge_preview
+from secretariat.features.merge.queries.death_impact import load_death_impact
+from secretariat.features.merge.queries.field_comparison import compare_fields
+from secretariat.features.merge.rows import DepartureImpact, MergePreview, Namesake
+from secretariat.features.merge.rules import CannotMergeError, ContactChangeError
+
+SEPARATION = "separation"
+"""The counter-entry that undoes a merge which issued a credit note."""
+
+
+class MergeService(BaseService):
+    """Merge records and handle the life events of contacts.
+
+    Callbacks: ``join_dues`` cancels the second of two dues for a year, ``add_item`` adds an agenda item, and
+    ``promote_waiting`` gives an event's free places to its waiting list.
+    """
+
+    merges = query_method(queries.load_merges)
+    find_id_by_member_number = query_method(queries.find_id_by_member_number)
+    preview_unmerge = query_method(unmerge_preview.build_unmerge_preview)
+
+    def __init__(
+        self,
+        store: Store,
+        *,
+        join_dues: Callable[[WriteUnit, Due, Due, date], None],
+        add_item: change_employer.AddItem,
+        promote_waiting: PromoteWaiting,
+    ) -> None:
+        super().__init__(store)
+        self._join_dues, self._add_item, self._promote_waiting = join_dues, add_item, promote_waiting
+
+    def compare(self, one_id: int, other_id: int, *, kept_id: int | None = None) -> MergePreview:
+        """Preview the merge of two records; the older membership is kept unless ``kept_id`` is given.
+
+        Raises ``CannotMergeError``, ``PartyKindMismatchError`` or ``NotFoundError``.
+        """
+        with self._store.read() as unit:
+            today = self._today(unit)
+            both = queries.load_mergeable_pair(unit.session, one_id, other_id, today)
+            order = sorted(
+                both,
+                key=lambda record: (not record.memberships, record.id != kept_id, queries.seniority_sort_key(record)),
+            )
+            return merge_preview.build_merge_preview(unit.session, order[0], order[1], today, self._store.clock.now())
+
+    def merge(self, command: MergeRecords) -> int:
+        """Merge two records with their dues, contacts and other rows; return the merge's id.
+
+        Raises ``CannotMergeError``, ``PartyKindMismatchError``, ``NotFoundError``, or a ``UserError`` for a stale
+        record.
+        """
+        with self._store.write(N_("Records merged")) as unit:
+            session, today, ids = unit.session, self._today(unit), (command.kept_id, command.absorbed_id)
+            session.execute(select(Party.id).where(Party.id.in_(ids)).order_by(Party.id).with_for_update())
+            kept, absorbed = queries.load_mergeable_pair(session, *ids, today)
+            for id_, version in zip(ids, command.versions, strict=True):
+                unit.load(Party, id_, version)
+            if absorbed.memberships and not kept.memberships:
+                raise CannotMergeError(N_("Only “{name}” is a member: keep that record."), name=absorbed.name)
+            people = queries.find_shared_contacts(session, kept, absorbed, today)
+            shared = [(one.person_id, other.person_id) for one, other in people]
+            if error := merge_preview.find_merge_obstacle(
+                session, [*ids, *(person_id for both in shared for person_id in both)]
+            ):
+                raise error
+            differing = compare_fields(session, kept, absorbed)[0]
+            merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
+            for duplicate in merge_preview.find_duplicate_dues(session, *ids):
+                staying, other = (unit.get(Due, due.id) for due in duplicate.pick_due_to_keep(command.staying))
+                self._join_dues(unit, staying, other, today)
+                session.flush()
+            for one_id, other_id in (both for both in shared if both[0] != both[1]):
+                differences = compare_fields(
+                    session,
+                    *(members.load_member_detail(session, person_id, today) for person_id in (one_id, other_id)),
+                )[0]
+                contact_merge = PartyMerge(kept_id=one_id, absorbed_id=other_id, merged_on=today, within_id=merge.id)
+                apply_merge(unit, unit.add(contact_merge), [field.key for field in differences if not field.kept.text])
+            sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
+            apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
+            unit.label(N_("{name}: two records joined"), name=unit.get(Party, kept.id).name)
+            if any(
+                change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes
+            ):
+                unit.set_undo_handler(SEPARATION, merge_id=merge.id)
+            return merge.id
+
+    def unmerge(self, merge_id: int) -> None:
+        """Undo a merge, restoring the absorbed record. Raises ``CannotUnmergeError`` or ``NotFoundError``."""
+        with self._store.write(N_("Records separated")) as unit:
+            name, kept = unmerge_records(unit, merge_id)
+            unit.label(N_("{name} separated from {kept}"), name=name, kept=kept)
+
+    def mark_not_duplicates(self, one_id: int, other_id: int) -> None:
+        """Record that two similar records are distinct, so that they are never proposed for merging."""
+        with self._store.write("") as unit:
+            first, second = (unit.get(Party, party_id) for party_id in sorted((one_id, other_id)))
+            if first is second:
+                raise CannotMergeError(N_("This is one and the same record: choose another one."))
+            unit.label(N_("“{name}” and “{other}” remain two records"), name=first.name, other=second.name)
+            if unit.session.query(NonDuplicatePair).filter_by(one_id=first.id, other_id=second.id).first() is None:
+                unit.add(NonDuplicatePair(one_id=first.id, other_id=second.id))
+
+    def preview_departure(
+        self, contact_id: int, on: date | None = None, joins_id: int | None = None
+    ) -> DepartureImpact:
+        """List the roles affected if a contact leaves on ``on`` (default: today). Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return employer_change_impact.load_departure_impact(unit.session, contact_id, on or today, today, joins_id)
+
+    def find_namesakes(self, name: str, excluded_id: int) -> tuple[Namesake, ...]:
+        """Return the contacts with this name in organisations other than ``excluded_id``."""
+        with self._store.read() as unit:
+            return employer_change_impact.find_namesake_contacts(unit.session, name, excluded_id, self._today(unit))
+
+    def change_firm(self, command: ChangeFirm) -> None:
+        """Move a contact to another organisation.
+
+        Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
+        """
+        with self._store.write(N_("Changed organisation")) as unit:
+            change_employer.change_firm(unit, command, self._today(unit), self._add_item)
+
+    def preview_death(self, contact_id: int, on: date | None = None) -> DepartureImpact:
+        """List the roles that a contact's death on ``on`` (default: today) ends. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return load_death_impact(unit.session, contact_id, on or today, today)
+
+    def record_death(self, command: RecordDeath) -> None:
+        """Record a contact's death and end all the roles that ``preview_death`` lists.
+
+        Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
+        """
+        with self._store.write("") as unit:
+            record_death(unit, command, self._today(unit), self._add_item, self._promote_waiting)
+
+    def become_contact(self, command: BecomeContact) -> None:
+        """Make an existing person a contact of an organisation, optionally ending their membership.
+
+        Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` if they cannot resign.
+        """
+        with self._store.write("") as unit:
+            person = unit.get(Party, command.person_id)
+            if person.kind is not PartyKind.PERSON:
+                raise ContactChangeError(
+                    N_("“{name}” is an organisation: only a person is a contact."), name=person.name
+                )
+            firm = change_employer.add_person_as_contact(unit, person, command)
+            unit.label(N_("{person} added to {name}"), person=person.name, name=firm.name)
+            if command.resigns:
+                membership, reason = load_latest_membership(unit, person.id), _("Contact of {name}", name=firm.name)
+                change_membership_state(
+                    unit, membership, State.RESIGNED, command.since, "", reason, today=self._today(unit)
+                )
+
+
+def undo_merge(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo a merge that issued a credit note by unmerging, because a credit note is never deleted."""
+    unmerge_records(unit, values["merge_id"])

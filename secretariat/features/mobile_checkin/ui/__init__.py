@@ -1,0 +1,1 @@
+"""Start and follow the check-in on phones."""

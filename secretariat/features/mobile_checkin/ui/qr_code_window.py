@@ -1,0 +1,356 @@
+"""Show the QR code and connected phones of mobile check-in; closing the window stops the server."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from functools import partial
+
+from PySide6.QtCore import QRect, Qt, QTimer, Signal
+from PySide6.QtGui import QCloseEvent, QGuiApplication, QImage, QKeyEvent, QPainter, QPaintEvent, QShowEvent
+from PySide6.QtNetwork import QAbstractSocket, QNetworkInterface
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.errors import SecretariatError
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list, format_time
+from secretariat.core.progress import Progress
+from secretariat.core.routes import WriteToParticipantsRoute
+from secretariat.features.events.letter_templates import REGISTRATION
+from secretariat.features.events.rows import EventRow, PromotedParticipant
+from secretariat.features.events.ui.checkin_messages import build_promotion_message
+from secretariat.features.mobile_checkin.server import MobileCheckInServer
+from secretariat.net.local_web_server import is_local_address
+from secretariat.pdf.qr import QUIET_MODULES, qr_code
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+REFRESH_INTERVAL_MS = 2_000
+_SILENT_AFTER = timedelta(seconds=30)
+_SIDE, _WIDTH, _HEIGHT = 264, 760, 410
+
+
+def list_local_networks() -> list[tuple[str, str]]:
+    """Return (IPv4 address, label) for each local network, Wi-Fi first, tunnels excluded."""
+    flag, kind = QNetworkInterface.InterfaceFlag, QNetworkInterface.InterfaceType
+    names = {kind.Wifi: _("Wi-Fi"), kind.Ethernet: _("Cable")}
+    candidates = [
+        (
+            interface.type() != kind.Wifi,
+            interface.type() not in names,
+            entry.ip().isLinkLocal(),
+            entry.ip().toString(),
+            interface,
+        )
+        for interface in QNetworkInterface.allInterfaces()
+        if interface.flags() & flag.IsRunning and not interface.flags() & (flag.IsLoopBack | flag.IsPointToPoint)
+        for entry in interface.addressEntries()
+        if entry.ip().protocol() == QAbstractSocket.NetworkLayerProtocol.IPv4Protocol
+    ]
+    return [
+        (address, f"{names.get(interface.type(), interface.humanReadableName())} · {address}")
+        for *_rank, address, interface in sorted(candidates, key=lambda candidate: candidate[:3])
+        if is_local_address(address)
+    ]
+
+
+class LinkQrCode(QWidget):
+    """Paint a link's QR code, black on white in any theme, with whole pixels per module."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.link = ""
+        self.setFixedSize(_SIDE, _SIDE)
+        self.setAccessibleName(_("QR code of the link of the door"))
+
+    def set_link(self, link: str) -> None:
+        """Show the QR code of a link, or nothing for an empty link."""
+        self.link = link
+        self.update()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the link's QR code in black on white, aligned on device pixels."""
+        if not self.link:
+            return
+        code, ratio = qr_code(self.link), self.devicePixelRatioF()
+        image = QImage(code.bitmap, code.size, code.size, (code.size + 7) // 8, QImage.Format.Format_Mono)
+        image.setColorTable([0xFFFFFFFF, 0xFF000000])
+        whole = int(_SIDE * ratio)
+        side = whole // (code.size + 2 * QUIET_MODULES) * code.size
+        painter = QPainter(self)
+        painter.fillRect(self.rect(), Qt.GlobalColor.white)
+        painter.scale(1 / ratio, 1 / ratio)
+        painter.drawImage(QRect((whole - side) // 2, (whole - side) // 2, side, side), image)
+        painter.end()
+
+
+class _ServerHandle:
+    """Hold a server that another thread starts; if cancelled meanwhile, it is closed on arrival."""
+
+    def __init__(self, host: str = "") -> None:
+        self.host = host
+        self.server: MobileCheckInServer | None = None
+        self._is_cancelled = False
+
+    def set_server(self, server: MobileCheckInServer) -> None:
+        self.server = server
+        if self._is_cancelled:
+            server.close()
+
+    def cancel(self) -> None:
+        self._is_cancelled = True
+        if self.server is not None:
+            self.server.close()
+
+
+class MobileCheckInWindow(QWidget, ScanHandler):
+    """Control mobile check-in in a separate window, which can stay behind the main one.
+
+    ``closed`` carries the event id, ``back_requested`` asks for the main window, ``scanned`` forwards a card code, and
+    ``changed`` means that the server may have started or stopped.
+    """
+
+    closed = Signal(int)
+    back_requested = Signal()
+    scanned = Signal(int, str)
+    changed = Signal()
+
+    def __init__(self, context: UiContext, event: EventRow, over: QWidget) -> None:
+        super().__init__()
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
+        self.setWindowTitle(_("The door: {title}", title=event.title))
+        self._context, self._event = context, event
+        self._handle, self._error_text = _ServerHandle(), ""
+        self._promoted: list[PromotedParticipant] = []
+        self._build()
+        look = theme.current()
+        self.resize(min(look.px(_WIDTH), over.width() - 24), min(look.px(_HEIGHT), over.height() - 24))
+        self.move(over.mapToGlobal(over.rect().center()) - self.rect().center())
+        self._timer = QTimer(self, interval=REFRESH_INTERVAL_MS)
+        self._timer.timeout.connect(self.refresh)
+        self._timer.start()
+        self.refresh()
+
+    def _build(self) -> None:
+        self.title = label("", "title")
+        self.until = label("", "small", wrap=True)
+        self.code = LinkQrCode()
+        self.network = with_accessible_name(ComboField(), _("Network"), width=_SIDE)
+        self.network.activated.connect(lambda _at: self._start_server())
+        self.trouble = label("", "medium", tone="warn", wrap=True)
+        self.phones = label("", "strong", wrap=True)
+        self.silent = label("", "small", tone="warn", wrap=True)
+        instructions = (
+            ("", _("1. Put the telephones on the same Wi-Fi as this computer.")),
+            ("", _("2. Point their camera at this code, then touch the link.")),
+            (
+                "small",
+                _(
+                    "The page does not open? Allow Secrétariat if the firewall asks. Some public "
+                    "Wi-Fi keep devices apart:"
+                    " share the connection of a telephone instead."
+                ),
+            ),
+            (
+                "small",
+                _(
+                    "Whoever has this link sees the list and checks people in: show it to colleagues only. It travels"
+                    " unencrypted: avoid a Wi-Fi without a password."
+                ),
+            ),
+        )
+        first, second, *notes = (label(text, role, wrap=True) for role, text in instructions)
+        self._instructions = wrap_layout(
+            column(first, second, divider_line(), self.phones, self.silent, divider_line(), *notes)
+        )
+        text_panel = Panel("surface")
+        text_panel.add(self.trouble, self._instructions)
+        for text_label in (self.until, self.trouble, self.phones, self.silent, first, second, *notes):
+            text_label.setSizePolicy(
+                text_label.sizePolicy().horizontalPolicy(), text_label.sizePolicy().Policy.Preferred
+            )
+        text_panel.add(None)
+        self.copy = button(_("Copy the link"), "quiet", icon="link", on=self._copy)
+        self.reopen_button = button(_("Open the door"), icon="refresh", on=self._start_server)
+        self.close_button = button("", on=self.close)
+        self.back = button(_("Back to the list"), "primary", on=self.back_requested.emit, tip=_("The door stays open"))
+        content = Panel("surface", margins=(24, 16, 24, 14), spacing=10)
+        content.add(
+            column(self.title, self.until, spacing=2),
+            (row(column(self.code, None), (ScrollColumn(text_panel), 1), spacing=20), 1),
+            row(self.copy, self.network, None, self.reopen_button, self.close_button, self.back),
+        )
+        self.setLayout(column(content))
+
+    @property
+    def server(self) -> MobileCheckInServer | None:
+        """Return the check-in server while it is listening, otherwise None."""
+        server = self._handle.server
+        return server if server is not None and server.is_open else None
+
+    def bring_to_front(self) -> None:
+        self.showNormal()
+        self.raise_()
+        self.activateWindow()
+
+    def handle_scan(self, code: str) -> bool:
+        """Ask to return to the main window and forward the scanned code; always return True."""
+        self.back_requested.emit()
+        self.scanned.emit(self._event.id, code)
+        return True
+
+    def refresh(self) -> None:
+        """Refresh the networks and phones, starting the server on the first network that appears."""
+        addresses = list_local_networks()
+        self.network.set_options(addresses)
+        if self.network.currentIndex() < 0:
+            self.network.setCurrentIndex(0)
+        if addresses and not self._handle.host:
+            self._start_server()
+        self._show()
+        self._notify_promoted()
+
+    def _notify_promoted(self) -> None:
+        """Report waiting list promotions in the main window.
+
+        All of them are listed each time, because a notice replaces the previous one.
+        """
+        if self._handle.server is None or not (new := self._handle.server.take_promoted()):
+            return
+        self._promoted += new
+        message, ids = (
+            build_promotion_message(self._promoted),
+            tuple(person.registration_id for person in self._promoted if person.email),
+        )
+        self._context.notify(
+            f"{self._event.title} · {message.text} · {message.detail}",
+            kind="warning",
+            action=pgettext("mail", "Write") if ids else "",
+            on_action=partial(self._context.go_to, WriteToParticipantsRoute(self._event.id, REGISTRATION.name, ids)),
+        )
+
+    def _start_server(self) -> None:
+        """Start listening on the selected network, with a new link."""
+        app, event_id = self._context.opened, self._event.id
+        self._handle.cancel()
+        self._notify_promoted()
+        handle = self._handle = _ServerHandle(self.network.value() or "")
+
+        def work(_progress: Progress) -> str:
+            try:
+                handle.set_server(MobileCheckInServer(app, event_id, handle.host))
+            except SecretariatError as error:
+                return str(error)
+            return ""
+
+        self._error_text = ""
+        self.copy.setText(_("Copy the link"))
+        if handle.host:
+            act(self._context, work, on_done=self._on_server_started)
+
+    def _on_server_started(self, error_text: str) -> None:
+        self._error_text = error_text
+        self._show()
+        (self.back if self.server else self.close_button).setFocus()
+
+    def _show(self) -> None:
+        server, count = self.server, self.network.count()
+        is_reached = server is not None and self.network.value() == self._handle.host
+        trouble = self._describe_problem(is_reached)
+        self.title.setText(_("The door is closed") if trouble and not server else _("The door is open"))
+        closes = server and format_time(self._context.to_local_time(server.closes_at).time())
+        until = _("until “Close the door”, at {time} at the latest", time=closes) if server else ""
+        self.until.setText(" · ".join(filter(None, (self._event.title, until))))
+        self.code.set_link(server.link if server and is_reached else "")
+        self.trouble.setText(trouble)
+        self.close_button.setText(_("Close the door") if server else _("Close"))
+        visibility = (
+            (self.trouble, trouble),
+            (self.code, not trouble),
+            (self._instructions, not trouble),
+            (self.copy, not trouble),
+            (self.network, count > 1),
+            (self.reopen_button, trouble and count),
+            (self.back, server or not trouble),
+        )
+        for part, is_shown in visibility:
+            part.setVisible(bool(is_shown))
+        if server is not None:
+            self._show_phones(server)
+        self.changed.emit()
+
+    def _describe_problem(self, is_reached: bool) -> str:
+        if self._handle.server is not None and self.server is None:
+            return _("The door closed by itself: its link is worth nothing any more.")
+        if self.server is not None and not is_reached:
+            return _(
+                "This computer has left the network: telephones keep their check-ins until it is back. On another"
+                " network the door has another link, and what waits on them has to be typed here."
+            )
+        if not self.network.count():
+            return _(
+                "This computer is on no local network. Connect it to the Wi-Fi of the room, or to the shared connection"
+                " of a telephone: the code then shows by itself. Without one, check people in on this computer."
+            )
+        return self._error_text
+
+    def _show_phones(self, server: MobileCheckInServer) -> None:
+        now, phones = self._context.opened.clock.now(), server.phones
+        silent = [phone.name for phone in phones if now - phone.last_seen_at > _SILENT_AFTER]
+        count = len(phones) - len(silent)
+        connected = ngettext("{count} telephone connected", "{count} telephones connected", count)
+        self.phones.setText(connected if count else _("No telephone is connected"))
+        self.silent.setText(
+            ngettext(
+                "{names} does not answer. Check-ins may wait on it: show its page before you close the door.",
+                "{names} do not answer. Check-ins may wait on them: show their page before you close the door.",
+                len(silent),
+                names=format_list(silent),
+            )
+            if silent
+            else ""
+        )
+        self.silent.setVisible(bool(silent))
+
+    def _copy(self) -> None:
+        QGuiApplication.clipboard().setText(self.code.link)
+        self.copy.setText(_("Link copied"))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Focus the back button."""
+        self.back.setFocus()
+        super().showEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Leave the window on Escape without stopping the server; press the focused button on Enter."""
+        if event.key() == Qt.Key.Key_Escape:
+            (self.back if self.server else self.close_button).click()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            for control in (self.copy, self.reopen_button, self.close_button, self.back):
+                if control.hasFocus():
+                    control.click()
+                    break
+        else:
+            super().keyPressEvent(event)
+
+    def closeEvent(self, event: QCloseEvent) -> None:
+        """Stop the check-in server, report waiting-list promotions and return to the main window."""
+        self._timer.stop()
+        self._handle.cancel()
+        self._notify_promoted()
+        self.closed.emit(self._event.id)
+        self.back_requested.emit()
+        super().closeEvent(event)

@@ -1,0 +1,96 @@
+"""Provide the « Ouvrir la porte » button, which owns the mobile check-in windows."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rules import EventState
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import button, row, set_shown
+
+if TYPE_CHECKING:
+    from secretariat.features.mobile_checkin.ui.qr_code_window import MobileCheckInWindow
+
+
+def can_start_mobile_checkin(context: UiContext, event: EventRow) -> bool:
+    """Return whether the file is writable and the event is neither cancelled nor postponed."""
+    is_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
+    return context.app is not None and not context.app.store.is_read_only and not is_off
+
+
+class MobileCheckInButton(QWidget):
+    """Start mobile check-in; visible on the event's dates and while its window is open.
+
+    Destroying the button stops all servers. ``returned`` is emitted when the user leaves such a window; ``scanned``
+    forwards a code scanned in it.
+    """
+
+    returned = Signal()
+    scanned = Signal(str)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context = context
+        self._event: EventRow | None = None
+        self.windows: dict[int, MobileCheckInWindow] = {}
+        self.button = button("", icon="phone", on=self.open_mobile_checkin, compact=True)
+        self.button.setToolTip(_("Colleagues check people in on their telephones, on the same Wi-Fi"))
+        self.setLayout(row(self.button))
+        self.hide()
+        self.destroyed.connect(partial(_close_all, self.windows))
+
+    def set_event(self, event: EventRow) -> None:
+        """Update the button's text and visibility for the displayed event."""
+        self._event = event
+        window = self.windows.get(event.id)
+        self.button.setText(_("The door is open") if window and window.server else _("Open the door"))
+        is_today = event.starts_on <= self._context.today() <= event.ends_on
+        set_shown(self, window is not None or (is_today and can_start_mobile_checkin(self._context, event)))
+
+    def open_mobile_checkin(self) -> None:
+        """Start mobile check-in for the event, or raise its window if it is already open."""
+        from secretariat.features.mobile_checkin.ui.qr_code_window import MobileCheckInWindow
+
+        if self._event is None:
+            return
+        if self._event.id not in self.windows:
+            window = self.windows[self._event.id] = MobileCheckInWindow(self._context, self._event, self.window())
+            window.closed.connect(self._forget)
+            window.back_requested.connect(self._activate_main_window)
+            window.changed.connect(self._refresh)
+            window.scanned.connect(self._forward_scan)
+        self.windows[self._event.id].bring_to_front()
+
+    def close_keeping(self) -> None:
+        """Stop all mobile check-in servers when the association is closed."""
+        _close_all(self.windows)
+
+    def _forget(self, event_id: int) -> None:
+        self.windows.pop(event_id, None)
+        self._refresh()
+
+    def _refresh(self) -> None:
+        if self._event is not None:
+            self.set_event(self._event)
+
+    def _forward_scan(self, event_id: int, code: str) -> None:
+        if self._event is not None and self._event.id == event_id:
+            self.scanned.emit(code)
+
+    def _activate_main_window(self) -> None:
+        self.window().raise_()
+        self.window().activateWindow()
+        self.returned.emit()
+
+
+def _close_all(windows: dict[int, MobileCheckInWindow], *_gone: object) -> None:
+    while windows:
+        _event_id, window = windows.popitem()
+        window.blockSignals(True)
+        window.close()

@@ -1,0 +1,12 @@
+"""Generate the weekly newsletter from the association's data, personalised for each reader."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "dues", "events", "mail", "meetings", "members"),
+    is_optional=True,
+    title=N_("Newsletter"),
+    summary=N_("Send your news and upcoming dates to your members each week."),
+)

@@ -1,0 +1,58 @@
+"""Create the demo calls for tenders and last week's newsletter."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date, datetime, time, timedelta
+from typing import Any
+
+from secretariat.core.clock import FixedClock
+from secretariat.core.date_parsing_and_holidays import previous_working_day
+from secretariat.core.locale_formatting import format_day_month
+from secretariat.demo import sample_names
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
+from secretariat.features.newsletter.commands import SaveTender, SetBlock
+from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id
+
+
+def create_demo_tenders(services: Any, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
+    """Create three calls for tenders, due in four weeks or more.
+
+    Only domains in ``member_domains`` are used, because a small demo does not have all of them.
+    """
+    for rank, (title, page, domains) in enumerate(sample_names.TENDERS, start=4):
+        services.newsletter.save_tender(
+            SaveTender(
+                title=profile.localize(title),
+                link=f"https://marches.example/{profile.localize(page)}",
+                answer_by=today + timedelta(weeks=rank),
+                domains=tuple(domain for domain in domains if domain in member_domains),
+            )
+        )
+
+
+def send_last_newsletter(services: Any, today: date) -> None:
+    """Record last week's newsletter as sent on Friday at ten, or on the previous working day.
+
+    This week's issue starts from its content.
+    """
+    week, store = monday_of_week(today) - timedelta(weeks=1), services.store
+    day = previous_working_day(week + timedelta(days=4), services.association.detail().territory)
+    friday = datetime.combine(day, time(10, 4), services.zone)
+    original_clock, store.clock = store.clock, FixedClock(friday)
+    try:
+        due = compute_next_assembly_date(today) - timedelta(days=2)
+        greeting = sample_names.GREETING.format(day=format_day_month(due))
+        services.newsletter.set_block(
+            SetBlock(week=week, block_id=standard_block_id(BlockKind.GREETING), text=greeting)
+        )
+        letters = services.newsletter.letters(week)
+        channels = {
+            addressee.party_id: (addressee.channel,)
+            for addressee in letters.addressees
+            if addressee.exclusion_reason is None
+        }
+        services.outbox.mark_sent(services.queue_mailing(letters, channels, enclosures=(), held_s=0))
+    finally:
+        store.clock = original_clock

@@ -1,0 +1,221 @@
+"""Build each reader's newsletter: one page on paper, or the same blocks with links by e-mail."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, Self
+from urllib.parse import quote
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee, MailAttachment
+from secretariat.features.mail.text.template_engine import compile_template, render_subject
+from secretariat.features.members.rules import Channel, Gender, Purpose, infer_gender
+from secretariat.features.newsletter.rows import BlockRow, IssueDetail, NewsletterProgrammeLine, TenderRow
+from secretariat.features.newsletter.rules import BlockKind, standard_block_id
+from secretariat.features.newsletter.text import UNSUBSCRIBE_SUBJECTS, format_programme_date
+from secretariat.pdf.letter_content import Letter, LetterImage, LetterNews, LetterParagraphs, LetterPart, NewsItem
+
+_GREETING_ID = standard_block_id(BlockKind.GREETING)
+_SPACE_BEFORE_PUNCTUATION = re.compile(r"\s+(?=[,.])")  # « Bonjour , » without a first name
+_NUMBER_NAMES = N_("One Two Three Four Five Six Seven Eight Nine")
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewsletterLetters(LetterCorrespondence):
+    """Build the personalised letters of one issue. ``body`` is the greeting.
+
+    ``domains`` holds the competence domains of each reader who accepts calls for tenders, and ``convened`` the parties
+    convened to each meeting. ``registered`` maps party id, event key and attendee name to True for a place or False for
+    the waiting list.
+    """
+
+    issue: IssueDetail
+    domains: Mapping[int, frozenset[str]]
+    convened: Mapping[str, frozenset[int]]
+    registered: Mapping[int, Mapping[str, Mapping[str, bool]]]
+
+    def with_body(self, body: str) -> Self:
+        return self.with_text(_GREETING_ID, body)
+
+    def with_text(self, block_id: int, text: str) -> Self:
+        """Return a copy with the text of one block replaced. Raises an error if the template text is invalid."""
+        compile_template(self.template, text)
+        blocks = tuple(replace(block, text=text) if block.id == block_id else block for block in self.issue.blocks)
+        body = text if block_id == _GREETING_ID else self.body
+        return replace(self, body=body, issue=replace(self.issue, blocks=blocks))
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        return {"week": str(self.issue.number)}
+
+    def find_tenders(self, addressee: Addressee) -> tuple[tuple[TenderRow, tuple[str, ...]], ...]:
+        """Return the calls for tenders that match a reader's domains, each with the matching domain names."""
+        reader_domains = self.domains.get(addressee.party_id, frozenset())
+        matches = (
+            (tender, tuple(name for name in tender.domains if name in reader_domains)) for tender in self._tenders
+        )
+        return tuple(pair for pair in matches if pair[1])
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Label a reader's version by its number of tenders; return "" if the issue has none."""
+        count = len(self.find_tenders(addressee))
+        if not self._tenders:
+            return ""
+        return ngettext("{count} tender", "{count} tenders", count) if count else _("No tender")
+
+    def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return a reader's attachments. The issue's own files go by e-mail only, to keep paper to one page."""
+        return (
+            super().build_attachments(addressee, keys)
+            if addressee.channel is Channel.EMAIL
+            else self.build_enclosures(addressee, keys)
+        )
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build one reader's newsletter from the enabled blocks, followed by the unsubscribe notice."""
+        values = {**self.build_merge_values(addressee), "by_email": by_email}
+        blocks = (self._render_block(block, addressee, values) for block in self.issue.blocks if block.is_on)
+        stationery = self.stationery
+        return Letter(
+            subject=render_subject(self.subject, values),
+            subtitle=addressee.delivery_mention,
+            parts=(
+                *(part for parts in blocks for part in parts),
+                self._build_unsubscribe_part(addressee, by_email=by_email),
+            ),
+            place_and_date=_(
+                "{city}, {date}", city=stationery.association.city, date=locale_formatting.format_date(stationery.on)
+            ),
+            address_lines=addressee.address_lines or (addressee.name,),
+            sender_lines=(stationery.association.name, *self.head.address_lines) if by_email else (),
+        )
+
+    @cached_property
+    def _tenders(self) -> tuple[TenderRow, ...]:
+        is_on = any(block.is_on for block in self.issue.blocks if block.kind is BlockKind.TENDERS)
+        return self.issue.tenders if is_on else ()
+
+    def _render_block(self, block: BlockRow, addressee: Addressee, values: Mapping[str, Any]) -> Iterator[LetterPart]:
+        """Yield the letter parts of one block for one reader, or nothing if the block would be empty."""
+        items: list[NewsItem] = []
+        title, code = _(block.kind.label), ""
+        match block.kind:
+            case BlockKind.PROGRAMME:
+                items = [
+                    self._build_programme_item(line, addressee, values) for line in self._iter_programme(addressee)
+                ]
+            case BlockKind.TENDERS:
+                tenders = self.find_tenders(addressee)
+                items = [
+                    _build_tender_item(tender, domains, by_email=values["by_email"]) for tender, domains in tenders
+                ]
+                title = _format_tenders_title(len(tenders))
+                code = tenders[0][0].link if tenders and not values["by_email"] else ""
+            case BlockKind.NEWCOMERS:
+                items = [
+                    NewsItem(text=newcomer.name, note=", ".join(filter(None, (newcomer.city, *newcomer.domains[:2]))))
+                    for newcomer in self.issue.newcomers
+                ]
+            case BlockKind.POLL:
+                title, *answers = [*filter(str.strip, block.text.splitlines()), ""]
+                answer_links = tuple((answer, self._build_mailto(f"{title} {answer}")) for answer in answers if answer)
+                items = [NewsItem(actions=answer_links)] if answer_links else []
+            case BlockKind.IMAGE:
+                content = next(file.content for file in self.attached_files if file.name == block.file_name)
+                yield LetterImage(name=block.file_name, content=content, alt_text=block.text)
+            case BlockKind.DOCUMENT:
+                message = N_("Enclosed: {file}") if values["by_email"] else N_("On request: {file}")
+                yield LetterParagraphs(paragraphs=(_(message, file=block.text or block.file_name),))
+            case _:
+                (_placeholder, paragraphs), *_others = compile_template(self.template, block.text).render_sections(
+                    values
+                )
+                if paragraphs:
+                    yield LetterParagraphs(
+                        paragraphs=tuple(_SPACE_BEFORE_PUNCTUATION.sub("", paragraph) for paragraph in paragraphs)
+                    )
+        if items:
+            yield LetterNews(title=title, items=tuple(items), code=code)
+
+    def _iter_programme(self, addressee: Addressee) -> Iterator[NewsletterProgrammeLine]:
+        """Yield a reader's programme lines, omitting the meetings to which the reader is not convened."""
+        for line in self.issue.chosen_dates:
+            if line.key not in self.convened or addressee.party_id in self.convened[line.key]:
+                yield line
+
+    def _build_programme_item(
+        self, line: NewsletterProgrammeLine, addressee: Addressee, values: Mapping[str, Any]
+    ) -> NewsItem:
+        note = self._format_registration_status(line, addressee)
+        is_event = line.key not in self.convened
+        may_register = is_event and not note and values["by_email"] and self.stationery.association.email
+        subject = _("Registration: {event}", event=line.title)
+        return NewsItem(
+            day=format_programme_date(line.on),
+            text=f"{line.title}, {locale_formatting.format_time(line.at)}",
+            note=note,
+            actions=((_("register"), self._build_mailto(subject)),) if may_register else (),
+        )
+
+    def _format_registration_status(self, line: NewsletterProgrammeLine, addressee: Addressee) -> str:
+        """Return the reader's registration status for an event, or else the colleagues who will attend."""
+        people = self.registered.get(addressee.party_id, {}).get(line.key, {})
+        reader = self.readers[addressee.party_id]
+        has_place = people.get(reader.representative if reader.is_organisation else reader.name)
+        if has_place is None:
+            return (
+                _("{names} will be there", names=locale_formatting.format_list([*people]))
+                if any(people.values())
+                else ""
+            )
+        if not has_place:
+            return _("you are on the waiting list")
+        return {
+            Gender.WOMAN: pgettext("woman", "you are registered"),
+            Gender.MAN: pgettext("man", "you are registered"),
+            Gender.NONE: pgettext("woman or man", "you are registered"),
+        }[infer_gender(reader.civility)]
+
+    def _build_unsubscribe_part(self, addressee: Addressee, *, by_email: bool) -> LetterPart:
+        """Build the closing part, with unsubscribe links or the association's contact details."""
+        association = self.stationery.association
+        if not by_email or not association.email:
+            phone = locale_formatting.format_phone(association.phone) if association.phone else ""
+            contact = ", ".join(filter(None, (phone, association.email))) or association.name
+            return LetterParagraphs(
+                paragraphs=(_("To register, or to receive this letter no more: {contact}", contact=contact),)
+            )
+        actions = [(_("the letter"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.NEWSLETTER])))]
+        if self.find_tenders(addressee):
+            actions.append((_("the calls for tenders"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.TENDERS]))))
+        return LetterNews(items=(NewsItem(day=_("Receive no more:"), actions=tuple(actions)),))
+
+    def _build_mailto(self, subject: str) -> str:
+        """Return a ``mailto:`` link to the association with the given subject."""
+        return f"mailto:{quote(self.stationery.association.email, safe='@')}?subject={quote(subject)}"
+
+
+def _build_tender_item(tender: TenderRow, domains: tuple[str, ...], *, by_email: bool) -> NewsItem:
+    until = (
+        _("Answer before {date}", date=locale_formatting.format_day_month(tender.answer_by)) if tender.answer_by else ""
+    )
+    concerned = ngettext(
+        "for your domain {domains}",
+        "for your domains {domains}",
+        len(domains),
+        domains=locale_formatting.format_list(domains),
+    )
+    summary = " · ".join(filter(None, (until, concerned)))
+    page = "" if by_email else re.sub(r"^https?://(www\.)?|/$", "", tender.link)
+    return NewsItem(text=tender.title, address=tender.link, detail="\n".join(filter(None, (summary, page))))
+
+
+def _format_tenders_title(count: int) -> str:
+    """Format the title of the tenders block, as in « Deux appels d’offres pour vous »."""
+    names = _(_NUMBER_NAMES).split()
+    count_text = names[count - 1] if 0 < count <= len(names) else str(count)
+    return ngettext("{count} call for tenders for you", "{count} calls for tenders for you", count, shown=count_text)

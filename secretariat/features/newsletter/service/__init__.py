@@ -1,0 +1,290 @@
+"""Edit newsletter issues and calls for tenders. Each change is one action."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from datetime import date, timedelta
+from mimetypes import guess_type
+
+from sqlalchemy import select
+
+from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
+from secretariat.core.field_copying_and_validation import UNCHANGED
+from secretariat.core.i18n import N_
+from secretariat.core.sandbox import WorkerDiedError
+from secretariat.core.text_normalization import normalize
+from secretariat.db.attachments import store_attachment
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rows import Addressee, build_addressee
+from secretariat.features.mail.text.template_engine import compile_template
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
+from secretariat.features.members.rules import Purpose
+from secretariat.features.newsletter import queries
+from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
+from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
+from secretariat.features.newsletter.queries.audience import (
+    load_consent_states,
+    load_newsletter_audience,
+    load_newsletter_recipients,
+)
+from secretariat.features.newsletter.rows import IssueDetail, TenderRow
+from secretariat.features.newsletter.rules import (
+    REMINDER_WEEKDAY,
+    STANDARD_BLOCKS,
+    WITH_FILE,
+    BlockKind,
+    IssueState,
+    find_tender_deadline,
+    find_tender_domains,
+    monday_of_week,
+    standard_block_id,
+)
+from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import NewsletterLettersActions
+from secretariat.features.newsletter.text import NEWSLETTER
+from secretariat.pdf.image_sanitizing import clean_picture
+
+
+class IssueSentError(UserError):
+    """Raised on an attempt to change or resend an issue that was already sent."""
+
+
+class IssueChangedError(StaleRecordError):
+    """Raised when an announcement was cancelled, moved or added after the issue was loaded."""
+
+
+class NewsletterService(NewsletterLettersActions):
+    """Manage the weekly issues, identified by their Monday, and the calls for tenders they announce."""
+
+    def issue(self, week: date | None = None) -> IssueDetail:
+        """Return the issue of a week, by default the one currently being prepared."""
+        with self._store.read() as unit:
+            return self._load_detail(unit, week)
+
+    def find_unsent_issue(self) -> IssueDetail | None:
+        """Return this week's issue if it is still a draft on Friday or later, otherwise None.
+
+        Also return None if no earlier issue was ever sent.
+        """
+        with self._store.read() as unit:
+            today = self._today(unit)
+            if (
+                today.weekday() < REMINDER_WEEKDAY
+                or queries.find_issue_mailing(unit.session, Issue.week < monday_of_week(today)) is None
+            ):
+                return None
+            detail = self._load_detail(unit, monday_of_week(today))
+        return detail if detail.state is IssueState.DRAFT else None
+
+    def list_tender_readers(self, tender_id: int) -> tuple[Addressee, ...]:
+        """Return the readers who receive a call for tenders, sorted by name."""
+        with self._store.read() as unit:
+            tender = unit.get(Tender, tender_id)
+            return self._load_addressees(
+                unit, load_newsletter_audience(unit.session, self._today(unit)).find_tender_readers(tender.domain_ids)
+            )
+
+    def list_readers_without_domains(self) -> tuple[Addressee, ...]:
+        """Return the members without a competence domain, whom no tender can reach, sorted by name."""
+        with self._store.read() as unit:
+            return self._load_addressees(
+                unit, load_newsletter_audience(unit.session, self._today(unit)).without_domains
+            )
+
+    def _load_addressees(self, unit: ReadUnit, party_ids: Collection[int]) -> tuple[Addressee, ...]:
+        on = self._today(unit)
+        recipients = load_newsletter_recipients(unit.session, on, load_newsletter_audience(unit.session, on))
+        addressees = [build_addressee(reader) for party_id, reader in recipients.items() if party_id in party_ids]
+        return tuple(sorted(addressees, key=lambda recipient: recipient.sort_key))
+
+    def suggest_tender_from_link(self, link: str) -> TenderRow:
+        """Fetch a web page and suggest the title, deadline and domains of a call for tenders.
+
+        Without a network, only the link is filled in.
+        """
+        from secretariat.net.link_preview import fetch_page_text
+
+        title, text = fetch_page_text(link)
+        with self._store.read() as unit:
+            today, names = self._today(unit), queries.load_domain_names(unit.session).values()
+        return TenderRow(
+            id=0,
+            title=title,
+            link=link,
+            answer_by=find_tender_deadline(text, today),
+            domains=find_tender_domains(title, text, names),
+        )
+
+    # Changes
+
+    def set_subject(self, week: date, subject: str) -> None:
+        """Override the default subject of a week's issue."""
+        with self._edit_issue(week) as (_unit, issue):
+            issue.subject = subject
+
+    def set_block(self, command: SetBlock) -> bool:
+        """Enable or disable a block, or set its text. Raises an error if the template text is invalid.
+
+        Return True if another user changed the text meanwhile. Both versions are then merged, as for minutes.
+        """
+        if isinstance(command.text, str):
+            compile_template(NEWSLETTER, command.text)
+        with self._edit_issue(command.week) as (unit, issue):
+            block = _get_block(unit, issue, command.block_id)
+            if command.is_on is not UNCHANGED:
+                block.is_on = bool(command.is_on)
+            expected_texts = {text.strip() for text in (command.over, command.text, "") if isinstance(text, str)}
+            has_conflict = command.over is not None and block.text.strip() not in expected_texts
+            if isinstance(command.text, str):
+                block.text = (
+                    merge_texts(command.over or "", command.text, block.text).text if has_conflict else command.text
+                )
+            return has_conflict
+
+    def add_block(self, command: AddBlock) -> int:
+        """Append a block to an issue and return its id."""
+        with self._edit_issue(command.week) as (unit, issue):
+            digest = None
+            if command.kind in WITH_FILE:
+                kind = guess_type(command.file_name)[0] or "application/octet-stream"
+                content = _sanitize_picture(command.content) if command.kind is BlockKind.IMAGE else command.content
+                digest = store_attachment(unit.session, content, file_name=command.file_name, media_type=kind)
+            values = IssueBlock.column_values(command) | {"issue_id": issue.id, "digest": digest}
+            return unit.add(IssueBlock(**values, position=len(_load_blocks(unit, issue)))).id
+
+    def move_block(self, week: date, block_id: int, position: int) -> None:
+        """Move a block of an issue to a zero-based position."""
+        with self._edit_issue(week) as (unit, issue):
+            moved = _get_block(unit, issue, block_id)
+            others = [block for block in _load_blocks(unit, issue) if block is not moved]
+            others.insert(max(position, 0), moved)
+            for rank, block in enumerate(others):
+                block.position = rank
+
+    def remove_block(self, week: date, block_id: int) -> None:
+        """Delete a block that was added to an issue. Raises ``UserError`` for a standard block."""
+        with self._edit_issue(week) as (unit, issue):
+            block = _get_block(unit, issue, block_id)
+            if block.kind in STANDARD_BLOCKS:
+                raise UserError(N_("Every letter has this part: untick it to leave it out."))
+            unit.delete(block)
+
+    def choose_dates(self, week: date, keys: Collection[str]) -> None:
+        """Announce only the upcoming events and meetings with these keys. Those added later are announced too."""
+        with self._edit_issue(week) as (unit, issue):
+            programme = self._load_detail(unit, week).dates
+            issue.left_out = [line.key for line in programme if line.key not in keys]
+
+    def skip(self, week: date) -> None:
+        """Mark a week's issue as skipped (« Passer cette semaine »)."""
+        with self._edit_issue(week) as (unit, issue):
+            unit.label(N_("No letter in week {week}"), week=issue.week.isocalendar().week)
+            issue.is_skipped = True
+
+    def resume(self, week: date) -> None:
+        """Turn a skipped issue back into a draft (« Écrire quand même »)."""
+        with self._edit_issue(week) as (_unit, issue):
+            issue.is_skipped = False
+
+    def prepare_next(self) -> date:
+        """Create the issue that follows the current one and return its Monday."""
+        with self._store.read() as unit:
+            week = queries.find_current_issue_week(unit.session, self._today(unit)) + timedelta(weeks=1)
+        with self._edit_issue(week) as (unit, _issue):
+            unit.label(N_("Letter of week {week} begun"), week=week.isocalendar().week)
+        return week
+
+    def save_tender(self, command: SaveTender) -> int:
+        """Create or update a call for tenders and return its id. All its domains must exist."""
+        with self._store.write(N_("Call for tenders “{title}” recorded"), title=command.title) as unit:
+            id_by_name = {normalize(name): id_ for id_, name in queries.load_domain_names(unit.session).items()}
+            unknown = next((domain for domain in command.domains if normalize(domain) not in id_by_name), None)
+            if unknown is not None:
+                raise NotFoundError(N_("There is no domain of competence called “{name}”."), name=unknown)
+            domain_ids = [id_by_name[normalize(domain)] for domain in command.domains]
+            return unit.save(Tender, command.id, command, domain_ids=domain_ids).id
+
+    def remove_tender(self, tender_id: int) -> None:
+        """Delete a call for tenders."""
+        with self._store.write(N_("Call for tenders “{title}” removed")) as unit:
+            tender = unit.get(Tender, tender_id)
+            unit.label(N_("Call for tenders “{title}” removed"), title=tender.title)
+            unit.delete(tender)
+
+    def _load_detail(self, unit: ReadUnit, week: date | None) -> IssueDetail:
+        week = monday_of_week(week) if week else queries.find_current_issue_week(unit.session, self._today(unit))
+        return queries.load_issue_detail(
+            unit.session, week, self._store.clock.now(), workstation=self._store.workstation
+        )
+
+    @contextmanager
+    def _edit_issue(self, week: date) -> Iterator[tuple[WriteUnit, Issue]]:
+        """Yield a write unit and a week's issue, creating the issue if needed. Raises ``IssueSentError``."""
+        week = monday_of_week(week)
+        with self._store.write(N_("Letter of week {week} changed"), week=week.isocalendar().week) as unit:
+            issue = get_or_create_issue(unit, week)
+            check_issue_not_sent(unit, issue)
+            yield unit, issue
+
+
+def get_or_create_issue(unit: WriteUnit, week: date) -> Issue:
+    """Return the stored issue of a week, creating it from the previous issue if it does not exist."""
+    issue = queries.find_issue(unit.session, week)
+    if issue is None:
+        before, blocks = queries.find_latest_issue(unit.session, week), queries.load_block_rows(unit.session, week)
+        issue = unit.add(Issue(week=week, left_out=before.left_out if before else []))
+        for position, row in enumerate(blocks):
+            unit.add(IssueBlock(**IssueBlock.column_values(row), issue_id=issue.id, position=position))
+    return issue
+
+
+def check_issue_not_sent(unit: WriteUnit, issue: Issue) -> None:
+    """Raise ``IssueSentError`` if the issue was sent or is queued."""
+    if queries.find_issue_mailing(unit.session, Issue.id == issue.id) is not None:
+        message = N_("The letter of week {week} has been sent already. Prepare the one of next week.")
+        raise IssueSentError(message, week=issue.week.isocalendar().week)
+
+
+def is_newsletter_opted_out(outgoing: PendingMessage) -> bool:
+    """Return whether all recipients of a queued message have unsubscribed from the newsletter."""
+    consent_states = load_consent_states(outgoing.session, Purpose.NEWSLETTER)
+    return all(consent_states.get(party_id) is False for party_id in outgoing.party_ids)
+
+
+def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Link a newsletter mailing to its issue when it enters the outbox. Other mailings are ignored.
+
+    Raises ``IssueSentError`` if the issue was already sent, and ``IssueChangedError`` if its announcements no longer
+    match ``stamp``.
+    """
+    if mailing.kind != NEWSLETTER.name:
+        return
+    issue = get_or_create_issue(unit, date.fromisoformat(stamp.partition(" ")[0]))
+    unit.session.refresh(issue, with_for_update=True)  # another workstation may be sending it
+    check_issue_not_sent(unit, issue)
+    if queries.compute_issue_stamp(queries.load_issue_detail(unit.session, issue.week, unit.now)) != stamp:
+        raise IssueChangedError(N_("What the letter announces has changed meanwhile: look at it again, then send it."))
+    mailing.about_table, mailing.about_id = Issue.__tablename__, issue.id
+    issue.is_skipped = False
+
+
+def _sanitize_picture(content: bytes) -> bytes:
+    try:
+        return clean_picture(content)
+    except WorkerDiedError:
+        raise UserError(N_("This picture cannot be read. Choose a PNG or JPEG picture.")) from None
+
+
+def _load_blocks(unit: WriteUnit, issue: Issue) -> list[IssueBlock]:
+    query = select(IssueBlock).where(IssueBlock.issue_id == issue.id)
+    return list(unit.session.scalars(query.order_by(IssueBlock.position, IssueBlock.id)))
+
+
+def _get_block(unit: WriteUnit, issue: Issue, block_id: int) -> IssueBlock:
+    """Return the stored block for a ``BlockRow`` id, which is negative for standard blocks."""
+    for block in _load_blocks(unit, issue):
+        if block_id == (standard_block_id(block.kind) if block.kind in STANDARD_BLOCKS else block.id):
+            return block
+    raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))

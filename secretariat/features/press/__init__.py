@@ -1,0 +1,12 @@
+"""Manage press and partner contacts, press releases and media coverage."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("accounting", "association", "dues", "mail", "reports"),
+    is_optional=True,
+    title=N_("Press"),
+    summary=N_("Send press releases to journalists and keep the articles published."),
+)

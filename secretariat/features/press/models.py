@@ -1,0 +1,67 @@
+"""Define the tables of press contacts, releases and coverage."""
+
+from datetime import date, datetime
+
+from sqlalchemy import ForeignKey, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.press.rules import ContactKind
+
+
+class PressContact(Record):
+    """Store a journalist or partner at a ``medium``; ``name`` is empty for a newsroom.
+
+    ``rhythm`` describes publication frequency and copy deadline. ``heard_on`` is the date of the last recorded
+    exchange.
+    """
+
+    __tablename__ = "press_contact"
+
+    kind: Mapped[ContactKind] = mapped_column(EnumType(ContactKind), default=ContactKind.JOURNALIST)
+    name: Mapped[str] = mapped_column(default="")
+    medium: Mapped[str]
+    area: Mapped[str] = mapped_column(default="")
+    rhythm: Mapped[str] = mapped_column(default="")
+    subjects: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    phone: Mapped[str] = mapped_column(default="")
+    accepts_embargo: Mapped[bool] = mapped_column(default=False)
+    heard_on: Mapped[date]
+    refused_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class PressRelease(Record):
+    """Store a press release (NET-72); figures in its text are frozen when it is written."""
+
+    __tablename__ = "press_release"
+
+    title: Mapped[str]
+    dated_on: Mapped[date]
+    embargo_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    lead: Mapped[str] = mapped_column(Text)
+    text: Mapped[str] = mapped_column(Text, default="")
+    quote: Mapped[str] = mapped_column(Text, default="")
+    quoted: Mapped[str] = mapped_column(default="")
+    is_quote_approved: Mapped[bool] = mapped_column(default=False)
+    about: Mapped[str] = mapped_column(Text, default="")
+    contact: Mapped[str] = mapped_column(default="")
+
+
+class PressCoverage(Record):
+    """Store a reference to an article or broadcast, never a copy of it (NET-75).
+
+    Articles that reprint one agency text share a ``dispatch``.
+    """
+
+    __tablename__ = "press_coverage"
+
+    release_id: Mapped[int | None] = mapped_column(ForeignKey("press_release.id"), index=True, default=None)
+    medium: Mapped[str]
+    published_on: Mapped[date]
+    title: Mapped[str]
+    link: Mapped[str] = mapped_column(default="")
+    author: Mapped[str] = mapped_column(default="")
+    note: Mapped[str] = mapped_column(default="")
+    dispatch: Mapped[str] = mapped_column(default="")

@@ -1,0 +1,102 @@
+"""Format embargoes, key figures and coverage counts, and define the release template."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_date_and_time,
+    format_list,
+    format_number,
+    format_time,
+)
+from secretariat.core.text_normalization import drop_repeated_association, name_key
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.press.rows import CoverageRow, PressFigures, ReleaseRow
+
+RELEASE_PLACEHOLDER = Placeholder(
+    mark="[communiqué]", label=N_("The press release"), origin=N_("Taken from the press release")
+)
+_FIELDS = add_common_fields(
+    {
+        "release": MergeField(label=N_("Title of the release")),
+        "embargo": MergeField(
+            label=N_("End of the embargo"), if_so=N_("there is an embargo"), if_not=N_("there is no embargo")
+        ),
+    },
+    MergeFieldOrigin.PRESS,
+)
+RELEASE = TemplateType(
+    name="press_release", label=N_("Press release"), fields=_FIELDS, placeholders=(RELEASE_PLACEHOLDER,)
+)
+TEMPLATES = (RELEASE,)
+_PARIS, _NOUMEA = "Europe/Paris", "Pacific/Noumea"
+
+
+def _get_zone_city(zone: object) -> str:
+    return "Nouméa" if str(zone) == _NOUMEA else str(zone).rpartition("/")[2].replace("_", " ")
+
+
+def format_embargo(moment: datetime) -> str:
+    """Format the end of an embargo: « mardi 9 mars 2027 à 6 h, heure de Paris ».
+
+    In another time zone, Paris time is appended (NET-74).
+    """
+    text = _(
+        "{moment}, {city} time",
+        moment=format_date_and_time(moment.date(), moment.time()),
+        city=_get_zone_city(moment.tzinfo),
+    )
+    return text if str(moment.tzinfo) == _PARIS else f"{text} ({format_time_in_zone(moment, _PARIS)})"
+
+
+def format_time_in_zone(moment: datetime, zone: str) -> str:
+    """Format a time in another zone (« 16 h à Nouméa »), with the date if it differs (TV-NET-12)."""
+    local = moment.astimezone(ZoneInfo(zone))
+    hour = (
+        format_time(local.time()) if local.date() == moment.date() else format_date_and_time(local.date(), local.time())
+    )
+    return _("{hour} in {city}", hour=hour, city=_get_zone_city(zone))
+
+
+def format_coverage_counts(rows: Collection[CoverageRow]) -> str:
+    """Count press mentions and distinct agency dispatches: « 3 retombées · 1 dépêche »."""
+    text = ngettext("{count} press mention", "{count} press mentions", len(rows))
+    dispatches = len({name_key(row.dispatch) for row in rows if row.dispatch})
+    return " · ".join((text, ngettext("{count} dispatch", "{count} dispatches", dispatches))) if dispatches else text
+
+
+def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: bool, is_past: bool = False) -> str:
+    """Describe the association's key figures in dated sentences (NET-3), omitting zero counts."""
+    members = ngettext("{number} member", "{number} members", figures.members, number=format_number(figures.members))
+    areas = (
+        ngettext("in {count} province", "in {count} provinces", figures.areas)
+        if is_caledonian
+        else ngettext("in {count} département", "in {count} départements", figures.areas)
+    )
+    jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=format_number(figures.jobs))
+    gathered = " ".join(
+        filter(None, (format_list([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
+    )
+    text = (
+        _("On {date}, the association {name} stood for {what}.")
+        if is_past
+        else _("On {date}, the association {name} stands for {what}.")
+    )
+    text = text.format(date=format_date(figures.on), name=name, what=gathered)
+    events = ngettext(
+        "It held {count} event in {year}.", "It held {count} events in {year}.", figures.events, year=figures.year
+    )
+    return drop_repeated_association(f"{text} {events}" if figures.events else text)
+
+
+def format_quote_warning(release: ReleaseRow) -> str:
+    """Return the warning that an unapproved quotation blocks sending (NET-72), or an empty string."""
+    if release.is_quote_approved or not release.quote:
+        return ""
+    return _("The quotation is not approved yet: ask its author, then tick that in the release.")

@@ -1,0 +1,19 @@
+"""Handle personal data: access, retention, erasure and the register of GDPR requests."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=(
+        "accounting",
+        "association",
+        "committees",
+        "dues",
+        "events",
+        "mail",
+        "meetings",
+        "members",
+        "reports",
+        "tasks",
+    ),
+)

@@ -1,0 +1,287 @@
+"""Define the ``privacy`` commands: access to personal data, retention, erasure and rights requests."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    CommandFailedError,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.text_normalization import is_same_name, matches_search_key, search_key
+from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from secretariat.application import Application
+    from secretariat.features.privacy.rows import DataSubjectRow
+
+_PERSON_JSON_KEYS = "id name email number organisation tie since until"
+_REQUEST_JSON_KEYS = "id name email kind received_on due_on identity extended=is_extended answered_on answer"
+_NOT_WIPED = N_("The free room of the database could not be cleaned: close the other windows, then “privacy wipe”.")
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``privacy`` subcommands."""
+    privacy, person_metavar = add_command_group(commands, "privacy", _("personal data")), _("PERSON")
+    person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
+
+    def add(name: str, run: Any, help_text: str) -> Any:
+        return add_command(privacy, name, run, help_text, has_json=True)
+
+    add("people", list_people, _("every person whom the file knows, and until when")).add_argument("words", nargs="*")
+    add("show", show_personal_data, _("everything that is held on a person")).add_argument(
+        "person", metavar=person_metavar, help=person_help
+    )
+    export_parser = add("export", export_personal_data, _("write it as a PDF, or as data"))
+    export_parser.add_argument("person", metavar=person_metavar, help=person_help)
+    export_parser.add_argument("target", metavar="TARGET.pdf|.json")
+    due_parser = add("due", list_expired_people, _("those whose time of keeping is over"))
+    due_parser.add_argument("--year", type=parse_year_argument, help=_("or will be by the end of this year"))
+    keep_parser = add("keep", extend_retention, _("keep people for one more year"))
+    keep_parser.add_argument("people", nargs="+", metavar=person_metavar, help=person_help)
+    keep_parser.add_argument("--reason", default="")
+    anonymise_parser = add("anonymise", anonymise_people, _("tell what would be erased; with --yes, erase it for good"))
+    anonymise_parser.add_argument("people", nargs="*", metavar=person_metavar, help=person_help)
+    anonymise_parser.add_argument("--due", action="store_true", help=_("those whose time of keeping is over"))
+    anonymise_parser.add_argument(
+        "--documents", action="store_true", help=_("also remove the documents that name them")
+    )
+    anonymise_parser.add_argument("--yes", action="store_true")
+    add("wipe", wipe_free_space, _("clean the free room of the database once more"))
+    years_parser = add("years", set_retention_years, _("for how many years people are kept"))
+    for relation in RetentionCategory:
+        years_parser.add_argument(f"--{relation}", type=parse_positive_int, metavar="N", help=_(relation.label))
+    add("requests", list_requests, _("the register of requests"))
+    request_parser = add("request", record_request, _("enter a request in the register"))
+    request_parser.add_argument("person", metavar=person_metavar, help=person_help)
+    request_parser.add_argument("kind", choices=[str(right) for right in DataSubjectRight])
+    request_parser.add_argument("--identity", default="", help=_("how the person was recognised"))
+    answered_parser = add("answered", mark_request_answered, _("say that a request was answered"))
+    answered_parser.add_argument("number", type=parse_positive_int, metavar="N")
+    answered_parser.add_argument("--answer", default="")
+    for parser in (request_parser, answered_parser):
+        parser.add_argument("--on", default="", metavar=_("DATE"), help=_("today, unless given"))
+
+
+def list_people(context: CommandContext, arguments: Any) -> None:
+    """Print the people that match the search words, with the end of their retention period."""
+    query = " ".join(arguments.words)
+    _echo_people(
+        [person for person in context.app.privacy.people() if matches_search_key(query, person.search_key)], arguments
+    )
+
+
+def list_expired_people(context: CommandContext, arguments: Any) -> None:
+    """Print the people whose retention period is over, or will be by the end of ``--year``."""
+    _echo_people(
+        context.app.privacy.expired_people(date(arguments.year + 1, 1, 1) if arguments.year else None), arguments
+    )
+
+
+def show_personal_data(context: CommandContext, arguments: Any) -> None:
+    """Print all the data held on a person."""
+    from secretariat.features.privacy.text import format_retention
+
+    dossier = context.app.privacy.dossier(_require_person_id(context.app, arguments.person))
+    if arguments.json:
+        echo_json({"person": dossier.person.name, "data": {part.key: part.data for part in dossier.parts}})
+        return
+    echo(f"{dossier.person.name} · {format_retention(dossier.person, dossier.on)}")
+    for part in dossier.parts:
+        echo(f"\n{part.title}")
+        echo_table(part.titles, [[" ".join(cell.split()) for cell in row] for row in part.rows])
+
+
+def export_personal_data(context: CommandContext, arguments: Any) -> None:
+    """Write all the data held on a person to a PDF or JSON file."""
+    target = check_document_path(
+        arguments.target, ending=".json" if arguments.target.lower().endswith(".json") else ".pdf"
+    )
+    context.app.privacy.write_dossier(_require_person_id(context.app, arguments.person), target)
+    echo_saved(target, as_json=arguments.json)
+
+
+def extend_retention(context: CommandContext, arguments: Any) -> None:
+    """Extend the retention of the given people's data by one year."""
+    app = context.app
+    ids = [_require_person_id(app, identifier) for identifier in arguments.people]
+    app.privacy.extend_retention(ids, arguments.reason)
+    _echo_people([person for person in app.privacy.people() if person.id in ids], arguments)
+
+
+def anonymise_people(context: CommandContext, arguments: Any) -> None:
+    """Preview the erasure of people's personal data; with ``--yes``, erase it permanently."""
+    from secretariat.features.privacy.text import describe_erasure_plan
+
+    app = context.app
+    ids = [_require_person_id(app, identifier) for identifier in arguments.people]
+    ids += [person.id for person in app.privacy.expired_people()] if arguments.due else []
+    if arguments.due and not ids:
+        _echo_result(arguments, {"people": [], "erased": []}, _("Nobody’s time of keeping is over."))
+        return
+    plan = app.privacy.plan_erasure(ids, ConsoleProgress())
+    if plan.obstacles:
+        echo_error("\n".join(plan.obstacles))
+        raise CommandFailedError
+    parts = describe_erasure_plan(plan, app.backup_manager.backup_dates())
+    if plan.documents:
+        title = _("Documents that go too") if arguments.documents else _("Documents that stay, and bear the name")
+        parts.append((title, list(plan.documents)))
+    result = (
+        app.anonymise(ids, with_documents=arguments.documents, progress=ConsoleProgress()) if arguments.yes else None
+    )
+    if arguments.json:
+        echo_json(
+            {
+                "people": [person.name for person in plan.people],
+                "erased": result.names if result else [],
+                "wiped": result and result.is_wiped,
+                "by_law": plan.by_law,
+                "shared": plan.shared,
+                "documents": plan.documents,
+                "told": dict(parts),
+            }
+        )
+        return
+    echo(format_list([person.name for person in plan.people]))
+    for title, sentences in parts:
+        echo("\n".join((f"\n{title}", *(f"  {sentence}" for sentence in sentences))))
+    echo("\n" + (format_list(result.names) if result else _("Nothing was changed: add --yes to erase for good.")))
+    if result and not result.is_wiped:
+        echo_error(_(_NOT_WIPED))
+
+
+def wipe_free_space(context: CommandContext, arguments: Any) -> None:
+    """Clear the database's free space, so that erased data cannot be recovered."""
+    if not context.app.privacy.wipe():
+        raise UserError(_NOT_WIPED)
+    _echo_result(arguments, {"wiped": True}, _("The file was cleaned"))
+
+
+def set_retention_years(context: CommandContext, arguments: Any) -> None:
+    """Save the retention periods given as options, if any, then print all of them."""
+    from secretariat.features.privacy.commands import SaveRetentionYears
+
+    if new_years := {
+        relation: getattr(arguments, relation) for relation in RetentionCategory if getattr(arguments, relation)
+    }:
+        context.app.privacy.save_retention_years(SaveRetentionYears(years=new_years))
+    retention_years = context.app.privacy.retention_years()
+    if arguments.json:
+        echo_json(retention_years)
+    else:
+        echo_table((_("Who"), _("Years")), [(_(relation.label), count) for relation, count in retention_years.items()])
+
+
+def list_requests(context: CommandContext, arguments: Any, request_id: int = 0) -> None:
+    """Print the register of personal data requests, or only ``request_id`` if it is not 0."""
+    from secretariat.features.privacy.text import format_request_state
+
+    rows, today = [row for row in context.app.privacy.requests() if request_id in (0, row.id)], context.app.today
+    if arguments.json:
+        echo_json_rows(rows, _REQUEST_JSON_KEYS)
+        return
+    echo_table(
+        (_("No."), _("Received on"), _("Name"), _("Request"), _("State")),
+        [
+            (row.id, format_short_date(row.received_on), row.name, _(row.kind.label), format_request_state(row, today))
+            for row in rows
+        ],
+    )
+
+
+def record_request(context: CommandContext, arguments: Any) -> None:
+    """Record a personal data request, even from a person who is not in the database."""
+    from secretariat.features.privacy.commands import SaveDataRequest
+
+    app = context.app
+    person = _find_person(app, arguments.person)
+    new_request = SaveDataRequest(
+        person_id=person.id if person else None,
+        name=person.name if person else arguments.person,
+        email=person.email if person and person.id < 0 else "",
+        kind=DataSubjectRight(arguments.kind),
+        received_on=_parse_date_or_today(app, arguments.on),
+        identity=arguments.identity,
+    )
+    list_requests(context, arguments, app.privacy.save_request(new_request))
+
+
+def mark_request_answered(context: CommandContext, arguments: Any) -> None:
+    """Record the date and text of the answer to a personal data request."""
+    from secretariat.features.privacy.commands import SaveDataRequest
+
+    app = context.app
+    row = next((candidate for candidate in app.privacy.requests() if candidate.id == arguments.number), None)
+    if row is None:
+        raise NotFoundError(
+            N_("No request has the number {number}: look at “privacy requests”."), number=arguments.number
+        )
+    day = _parse_date_or_today(app, arguments.on)
+    app.privacy.save_request(copy_fields(SaveDataRequest, row, answered_on=day, answer=arguments.answer or row.answer))
+    list_requests(context, arguments, row.id)
+
+
+def _echo_result(arguments: Any, content: object, sentence: str) -> None:
+    if arguments.json:
+        echo_json(content)
+    else:
+        echo(sentence)
+
+
+def _parse_date_or_today(app: Application, text: str) -> date:
+    return parse_date(text, DateTense.PAST, app.today) if text else app.today
+
+
+def _echo_people(rows: Sequence[DataSubjectRow], arguments: Any) -> None:
+    if arguments.json:
+        echo_json_rows(rows, _PERSON_JSON_KEYS)
+        return
+    echo_table(
+        ("#", _("Name"), _("E-mail"), _("Organisation"), _("Who"), _("Kept until")),
+        [
+            (row.id, row.name, row.email, row.organisation, row.standing, row.until and format_short_date(row.until))
+            for row in rows
+        ],
+    )
+
+
+def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
+    """Return the person with this full name, e-mail, member number or « #id », or None.
+
+    A partial name never matches, because the person may be erased. Raises ``UserError`` if several people match.
+    """
+    matches = (
+        [
+            person
+            for person in app.privacy.people()
+            if is_same_name(identifier, person.name)
+            or identifier.casefold() in (person.email, person.number.casefold(), f"#{person.id}")
+        ]
+        if search_key(identifier)
+        else []
+    )
+    if len(matches) > 1:
+        message = N_("Several people answer to “{text}”: name one by {ids}.")
+        raise UserError(message, text=identifier, ids=", ".join(f"#{person.id}" for person in matches))
+    return next(iter(matches), None)
+
+
+def _require_person_id(app: Application, identifier: str) -> int:
+    if (person := _find_person(app, identifier)) is None:
+        raise NotFoundError(N_("Nobody in the file is called “{text}”: look at “privacy people”."), text=identifier)
+    return person.id

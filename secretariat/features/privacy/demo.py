@@ -1,0 +1,24 @@
+"""Create a demo request for access to personal data."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import Any
+
+from secretariat.features.privacy.commands import SaveDataRequest
+from secretariat.features.privacy.rules import DataSubjectRight
+
+
+def create_demo_privacy_request(services: Any, person: Any, today: date) -> None:
+    """Record a personal data access request that was answered in time."""
+    services.privacy.save_request(
+        SaveDataRequest(
+            person_id=person.person_id,
+            name=person.name,
+            kind=DataSubjectRight.ACCESS,
+            received_on=today - timedelta(days=60),
+            identity="A écrit de son adresse habituelle",
+            answered_on=today - timedelta(days=52),
+            answer="Copie remise en main propre",
+        )
+    )

@@ -1,0 +1,64 @@
+"""Define the tables of GDPR requests, retention periods and erasures."""
+
+from datetime import date
+
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType
+from secretariat.db.model_base import Record
+from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+
+
+class DataRequest(Record):
+    """Store a request about personal data, with its identity check and answer (GDPR-3).
+
+    A requester without a record is identified by ``name`` and ``email``.
+    """
+
+    __tablename__ = "data_request"
+
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    name: Mapped[str]
+    email: Mapped[str] = mapped_column(default="")
+    kind: Mapped[DataSubjectRight] = mapped_column(EnumType(DataSubjectRight))
+    received_on: Mapped[date]
+    identity: Mapped[str] = mapped_column(default="")
+    is_extended: Mapped[bool] = mapped_column(default=False)
+    answered_on: Mapped[date | None] = mapped_column(default=None)
+    answer: Mapped[str] = mapped_column(Text, default="")
+
+
+class Retention(Record):
+    """Store the retention period, in years, chosen for one category of people."""
+
+    __tablename__ = "retention"
+    __extra__ = (UniqueConstraint("tie"),)
+
+    tie: Mapped[RetentionCategory] = mapped_column(EnumType(RetentionCategory))
+    years: Mapped[int]
+
+
+class RetentionExtension(Record):
+    """Extend the retention of a party, or of a guest identified by ``name`` and ``email``."""
+
+    __tablename__ = "reprieve"
+
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    name: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    until: Mapped[date]
+    reason: Mapped[str] = mapped_column(default="")
+
+
+class Erasure(Record):
+    """Log an anonymisation without any erased data; the id is the number in the pseudonym.
+
+    ``party_id`` is None for a person who had no record.
+    """
+
+    __tablename__ = "erasure"
+
+    party_id: Mapped[int | None] = mapped_column(default=None, index=True)
+    erased_on: Mapped[date]
+    erased_by: Mapped[str] = mapped_column(default="")

@@ -1,0 +1,139 @@
+"""Define the read-only rows of data subjects, requests, exports and erasures."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import Reason, _
+from secretariat.core.text_normalization import search_key
+from secretariat.features.members.rows import ConsentRow
+from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory, compute_answer_deadline
+
+if TYPE_CHECKING:
+    from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DataSubjectRow:
+    """Hold a person in the database; ``id`` is the party id, or negative without a record.
+
+    ``party_ids`` includes merged and deleted records; ``registration_ids`` are guest registrations. Retention for the
+    category ``tie`` runs from ``since`` to ``until``; all three are None while ``is_still`` names an active role. An
+    ``obstacle`` prevents anonymisation.
+    """
+
+    id: int
+    name: str
+    sort_key: str
+    email: str = ""
+    # ``email`` is that of a former job: it identifies the person but reaches somebody else
+    has_left_email: bool = False
+    number: str = ""
+    organisation: str = ""
+    party_ids: frozenset[int] = frozenset()
+    registration_ids: frozenset[int] = frozenset()
+    # (table, id) of owned rows that have no link to a party
+    other_rows: frozenset[tuple[str, int]] = frozenset()
+    is_still: str = ""
+    tie: RetentionCategory | None = None
+    since: date | None = None
+    until: date | None = None
+    reprieve: str | None = None  # reason for extended retention, if any
+    obstacle: Reason | None = None
+    other_obstacles: tuple[Reason, ...] = ()
+    is_officer: bool = False  # former officers keep their name
+
+    @property
+    def search_key(self) -> str:
+        return search_key(self.name, self.email, self.number, self.organisation)
+
+    @property
+    def standing(self) -> str:
+        """Return the label of the person's role, such as « Adhérent » or « Ancien contact »."""
+        return _(self.tie.label) if self.tie else _(self.is_still) if self.is_still else ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DataRequestRow:
+    """Hold a GDPR request; ``person_id`` is None if the requester has no record."""
+
+    id: int
+    version: int
+    person_id: int | None = None
+    name: str
+    email: str
+    kind: DataSubjectRight
+    received_on: date
+    identity: str
+    is_extended: bool
+    answered_on: date | None
+    answer: str
+
+    @property
+    def due_on(self) -> date:
+        return compute_answer_deadline(self.received_on, is_extended=self.is_extended)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DossierSection:
+    """Hold one table's data on a person: readable ``rows`` under ``titles``, and raw ``data``."""
+
+    key: str
+    title: str
+    titles: tuple[str, ...]
+    rows: tuple[tuple[str, ...], ...]
+    data: tuple[Mapping[str, Any], ...] = ()
+
+    def format_cells(self, row: tuple[str, ...], start: int = 0) -> list[str]:
+        """Format the non-empty cells of a row, from index ``start``, as « title: value »."""
+        cells = zip(self.titles[start:], row[start:], strict=True)
+        return [_("{title}: {state}", title=title, state=cell) for title, cell in cells if cell]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PersonalDataDossier:
+    """Hold all data stored about a person on a date."""
+
+    person: DataSubjectRow
+    on: date
+    parts: tuple[DossierSection, ...]
+    consents: tuple[ConsentRow, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ErasurePlan:
+    """Describe what anonymising these people would do; any ``obstacles`` prevent it.
+
+    ``erased`` counts their rows by title. ``documents`` belong to others, name them, and cannot be rewritten.
+    """
+
+    people: tuple[DataSubjectRow, ...]
+    obstacles: tuple[str, ...] = ()
+    erased: Mapping[str, int] = field(default_factory=dict)
+    mention_count: int = 0
+    by_law: tuple[str, ...] = ()
+    shared: tuple[str, ...] = ()
+    documents: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ErasureResult:
+    """Hold the new pseudonyms, and the ``traces`` needed to clean data outside the database.
+
+    ``is_wiped`` is False if the database's free space still has to be wiped.
+    """
+
+    names: tuple[str, ...]
+    traces: TraceMatcher
+    is_wiped: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PrivacyReminders:
+    """Hold the open requests and the number of people past retention, for the dashboard."""
+
+    requests: tuple[DataRequestRow, ...] = ()
+    lapsed_count: int = 0

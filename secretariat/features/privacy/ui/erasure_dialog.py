@@ -1,0 +1,158 @@
+"""Confirm an anonymisation, showing its effects. It is irreversible, so Enter cancels."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.progress import Progress
+from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
+from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings
+from secretariat.features.privacy.text import describe_erasure_plan
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import column, label, show_added_widgets, wrap_layout
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_MAX_LISTED_NAMES, _MAX_LISTED_DOCUMENTS = 6, 12
+
+
+class ErasureDialog(ModalDialog):
+    """Load and show the erasure plan, and anonymise the people on explicit confirmation."""
+
+    def __init__(
+        self, parent: QWidget, context: UiContext, people: Sequence[DataSubjectRow], then: Callable[[], Any]
+    ) -> None:
+        names = [person.name for person in people]
+        title = (
+            _("Make {name} anonymous?", name=names[0])
+            if len(names) == 1
+            else _("Make {count} people anonymous?", count=len(names))
+        )
+        name_list = (
+            format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
+        )
+        super().__init__(parent, title, name_list if len(names) > 1 else "", size=QSize(720, 560))
+        self._context, self._then, self._ids = context, then, [person.id for person in people]
+        self.strip = ResultStrip("info", _("Looking through the file"))
+        self.plan_panel = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
+        self.documents = QCheckBox(_("Remove these documents too"), self)
+        self.documents.hide()
+        self.body.addWidget(self.strip)
+        self.body.addWidget(ScrollColumn(self.plan_panel), 1)
+        self.cancel = self.add_button(_("Cancel"), on=self.reject, is_default=True)
+        self.erase = self.add_button(_("Erase for good"), "danger", icon="trash", on=self._erase)
+        self.erase.setEnabled(False)
+        self.cancel.setFocus()
+        app = context.opened
+
+        def load_plan(progress: Progress) -> tuple[ErasurePlan, list[date] | None]:
+            return app.privacy.plan_erasure(self._ids, progress), app.backup_manager.backup_dates()
+
+        job = act(context, load_plan, on_done=self._show_plan, on_refused=self._show_error, lane="files", owner=self)
+        self.rejected.connect(job.cancel)
+
+    def _show_plan(self, result: tuple[ErasurePlan, list[date] | None]) -> None:
+        plan, backups = result
+        if plan.obstacles:
+            self.strip.set_result("warn", _("This cannot be done yet"))
+            self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
+            self.erase.hide()
+            self.cancel.setText(_("Close"))
+        else:
+            reminder = (
+                _("If you owe an answer, write it first: the address will be gone.") if len(self._ids) == 1 else ""
+            )
+            self.strip.set_result("warn", _("Nothing undoes this."), reminder)
+            *parts, outside = describe_erasure_plan(plan, backups)
+            self.plan_panel.add(*(_build_section(*section) for section in parts))
+            if plan.documents:
+                more = len(plan.documents) - _MAX_LISTED_DOCUMENTS
+                others = [ngettext("{count} other", "{count} others", more)] if more > 0 else []
+                title = _("Documents that stay, and bear the name")
+                self.plan_panel.add(
+                    _build_section(title, [*plan.documents[:_MAX_LISTED_DOCUMENTS], *others]), self.documents
+                )
+                self.documents.show()
+            self.plan_panel.add(_build_section(*outside), None)
+            self.erase.setEnabled(True)
+        show_added_widgets(self.plan_panel.layout())  # type: ignore[arg-type]
+
+    def _erase(self) -> None:
+        context, app = self._context, self._context.opened
+        work = partial(app.anonymise, self._ids, with_documents=self.documents.isChecked())
+        self.erase.setEnabled(False)
+        job = act(
+            context,
+            lambda progress: work(progress=progress),
+            on_done=self._on_erased,
+            on_refused=self._show_error,
+            title=_("Erasing"),
+            owner=self,
+        )
+        self.cancel.setEnabled(False)
+        job.ended.connect(self._enable_buttons)
+
+    def reject(self) -> None:
+        """Close the dialog, except during erasure, which is cancelled from the progress bar."""
+        if self.cancel.isEnabled():
+            super().reject()
+
+    def _enable_buttons(self) -> None:
+        self.cancel.setEnabled(True)
+        self.erase.setEnabled(True)
+
+    def _show_error(self, error: UserError) -> None:
+        self.strip.set_result("bad", str(error))
+
+    def _on_erased(self, erased: ErasureResult) -> None:
+        context = self._context
+        # unsaved drafts on this workstation may mention the people too
+        for name in context.drafts.names():
+            if any(map(erased.traces.find_matches, collect_strings(context.drafts.get(name)))):
+                context.drafts.discard(name)
+        self.accept()
+        self._then()
+        if not erased.is_wiped:
+            _offer_wipe_retry(context)
+
+
+def _offer_wipe_retry(context: UiContext) -> None:
+    def retry() -> None:
+        app = context.opened
+        act(
+            context,
+            lambda _progress: app.privacy.wipe(),
+            title=_("Erasing"),
+            on_done=lambda is_done: (
+                context.notify(_("The file was cleaned")) if is_done else _offer_wipe_retry(context)
+            ),
+        )
+
+    message = _("The data are erased, but the file could not be cleaned of their remains. Close it in other windows.")
+    context.notify(message, kind="warning", action=_("Try again"), on_action=retry)
+
+
+def _build_section(title: str, sentences: Sequence[str]) -> QWidget:
+    return wrap_layout(
+        column(label(title, "strong"), *(label(sentence, "muted", wrap=True) for sentence in sentences), spacing=3)
+    )
+
+
+def open_erasure_dialog(
+    parent: QWidget, context: UiContext, people: Sequence[DataSubjectRow], then: Callable[[], Any] = lambda: None
+) -> ErasureDialog:
+    """Open the dialog that confirms anonymising these people; ``then`` runs after the erasure."""
+    dialog = ErasureDialog(parent, context, people, then)
+    dialog.open()
+    return dialog

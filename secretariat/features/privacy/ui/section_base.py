@@ -1,0 +1,80 @@
+"""Provide the base class and the person columns shared by the personal data sections."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, cast
+
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row, set_shown, wrap_layout
+from secretariat.ui.widgets.table_column import TableColumn
+
+if TYPE_CHECKING:
+    from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
+
+PERSON_COLUMNS = (
+    TableColumn(
+        key="name",
+        title=lambda: _("Name"),
+        kind="two_lines",
+        sort=lambda row: row.sort_key,
+        width=220,
+        second=lambda row: " · ".join(filter(None, (row.organisation, row.email))),
+        min_width=170,
+        stretch=4,
+    ),
+    TableColumn(key="standing", title=lambda: _("Who"), kind="muted", width=190, min_width=150),
+    TableColumn(
+        key="until",
+        title=lambda: _("Kept until"),
+        value=lambda row: row.until,
+        width=150,
+        min_width=130,
+        text=lambda row: locale_formatting.format_short_date(row.until) if row.until else "",
+    ),
+)
+
+
+def fill_remaining_height(view: QWidget) -> None:
+    """Make a list take the remaining height, shrinking rather than pushing the title out."""
+    view.setMinimumHeight(110)
+    view.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+
+
+class PrivacySection(SettingsSection):
+    """Base of sections with a fixed button footer; editing buttons are hidden when read-only."""
+
+    def __init__(self, context: UiContext, window: Any, title: str, text: str = "") -> None:
+        super().__init__(context, window, title, text)
+        self.is_read_only = self.app.store.is_read_only
+
+    @property
+    def dialog(self) -> PrivacyDialog:
+        return cast("PrivacyDialog", self.window())
+
+    def add_footer(self, *items: QWidget | None) -> QWidget:
+        """Add a row of buttons under a separator; ``None`` divides left from right."""
+        foot = wrap_layout(column(divider_line(), row(*items, margins=(24, 8, 24, 8)), spacing=0))
+        fill_layout(self.outer, foot)
+        return foot
+
+    def hide_if_read_only(self, button: QWidget) -> QWidget:
+        """Hide a button if the database is read-only, and return the button."""
+        set_shown(button, not self.is_read_only)
+        return button
+
+    def show_hint(self, text: str) -> None:
+        """Show an informational message in the section's strip."""
+        self.strip.set_result("info", text)
+        self.strip.show()
+
+    def on_escape(self) -> bool:
+        """Handle Escape; return True if handled, or False to let the dialog close."""
+        return False
+
+    def show_pending_drafts(self) -> None:
+        """Do nothing: a closed form restores its draft when it is reopened."""

@@ -1,0 +1,12 @@
+"""Manage members' projects that apply for a label awarded by a committee."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "committees", "dues", "mail", "meetings", "members"),
+    is_optional=True,
+    title=N_("Labelled projects"),
+    summary=N_("Review the projects of your members and award them a label."),
+)

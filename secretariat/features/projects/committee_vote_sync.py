@@ -1,0 +1,62 @@
+"""Define the commit hooks for projects that await a committee vote."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.committees.models import Mandate
+from secretariat.features.meetings.models import Meeting, Roll
+from secretariat.features.meetings.rules import ENDED_MEETING_STATES
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.members.models import Contact
+from secretariat.features.projects.models import Examination
+
+
+def update_project_recusals(unit: WriteUnit) -> None:
+    """Recuse from pending project votes the people whose new seat or job creates a conflict.
+
+    All members are rechecked when the meeting date changes or the roll is frozen, however their seats were entered.
+    """
+    seats, jobs = (unit.find_changed_rows(kind, *kind.__table__.columns.keys()) for kind in (Mandate, Contact))
+    frozen = (after["meeting_id"] for _before, after in unit.find_changed_rows(Roll, "meeting_id").values())
+    meetings = {*unit.find_changed_rows(Meeting, "held_on"), *frozen}
+    if unit.kind != "do" or not (seats or jobs or meetings):
+        return
+    session = unit.session
+    query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
+    query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
+    if pending_votes := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
+        from secretariat.features.projects.record_recusals import recuse_conflicted_members
+
+        rows = (
+            *(session.get(Mandate, mandate_id) for mandate_id in seats),
+            *(session.get(Contact, contact_id) for contact_id in jobs),
+        )
+        people = {row.person_id for row in rows if row is not None}
+        for project_id, vote in pending_votes:
+            recuse_conflicted_members(unit, project_id, vote, None if vote.meeting_id in meetings else people)
+
+
+def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice when a project's opinion is voted down.
+
+    That is not yet a refusal of the label: the committee must vote another opinion, now or at a later meeting.
+    """
+    votes = (
+        unit.session.get(Resolution, resolution_id) for resolution_id in unit.find_changed_rows(Resolution, "state")
+    )
+    rejected = {vote.id: vote.meeting_id for vote in votes if vote and vote.state is ResolutionState.REJECTED}
+    if not rejected:
+        return
+    examined = select(Examination.resolution_id).where(Examination.resolution_id.in_(rejected))
+    if (vote_id := unit.session.scalar(examined.limit(1))) is None:
+        return
+    if unit.get(Meeting, rejected[vote_id]).state in ENDED_MEETING_STATES:
+        yield _("The project has no opinion now: put it to another sitting in “Labelled projects”.")
+    else:
+        yield _("The project has no opinion yet: before closing, write another in “Labelled projects” and vote it.")

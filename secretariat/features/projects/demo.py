@@ -1,0 +1,289 @@
+"""Create the demo projects and their label committee meetings: last year, last month and upcoming."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from secretariat.core.clock import FixedClock
+from secretariat.core.date_parsing_and_holidays import next_working_day, previous_working_day
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.demo import RAPPORTEUR_SEATS, DemoBoard
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.features.members.rules import State
+from secretariat.features.projects.commands import (
+    NameRapporteurs,
+    SaveFollowUp,
+    SaveProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
+    WriteOpinion,
+)
+from secretariat.features.projects.rules import Opinion, ProjectProgress
+
+_FRANCS_PER_EURO = 120  # approximate
+
+
+class _SampleProject(NamedTuple):
+    title: str
+    summary: str
+    budget_thousands: int
+    marks: tuple[str, ...] = ()
+    reasons: str = ""
+    advice: str = ""
+
+
+_FORMER = (
+    _SampleProject(
+        "Capteurs pour l’eau potable",
+        "Repérer les fuites des réseaux ruraux.",
+        420,
+        ("444454", "454344"),
+        "Un besoin avéré et deux collectivités prêtes à l’essayer.",
+    ),
+    _SampleProject(
+        "Dossier de soins à domicile",
+        "Un carnet partagé entre soignants et familles.",
+        310,
+        ("444343", "344453"),
+        "Un consortium complet, jusqu’à la mise sur le marché.",
+    ),
+)
+_LAST = (
+    _SampleProject(
+        "Jumeau numérique du port",
+        "Simuler les escales pour réduire l’attente à quai.",
+        680,
+        ("434352", "335443"),
+        "Un projet innovant, bien ancré dans le territoire.",
+        "Préciser le calendrier de mise sur le marché.",
+    ),
+    _SampleProject(
+        "Traçabilité des circuits courts",
+        "Suivre un produit de la ferme à la cantine.",
+        240,
+        ("333443", "343342"),
+        "Un marché réel et des partenaires engagés.",
+        "Joindre les lettres d’engagement des cantines.",
+    ),
+    _SampleProject(
+        "Cyberveille des petites communes",
+        "Une surveillance mutualisée des réseaux.",
+        350,
+        ("343342", "433332"),
+        "Une réponse utile à un risque croissant.",
+        "Revoir le budget de la deuxième année.",
+    ),
+    _SampleProject(
+        "Musée en réalité augmentée",
+        "Des visites guidées sur téléphone.",
+        190,
+        ("322232", "421232"),
+        "Le partenariat et le budget ne sont pas arrêtés.",
+        "Trouver un second partenaire parmi les adhérents.",
+    ),
+    _SampleProject(
+        "Place de marché du bâtiment",
+        "Mettre en relation artisans et particuliers.",
+        150,
+        ("121221", "122211"),
+        "Des offres semblables existent, et le projet ne s’en distingue pas.",
+    ),
+)
+_COMING = (
+    _SampleProject(
+        "Réemploi des serveurs", "Remettre en service le matériel des centres de données.", 280, ("434445", "452435")
+    ),
+    _SampleProject("Assistant vocal pour l’atelier", "Dicter les rapports d’intervention.", 330, ("443332",)),
+)
+_NEW = _SampleProject("Données ouvertes des transports", "Publier les horaires de tous les réseaux.", 120)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _LabelCommitteeSimulator:
+    services: Any
+    body_id: int
+    rapporteurs: Sequence[Any]
+    firms: Iterator[Any]
+    rate: int
+
+    @contextmanager
+    def freeze_clock(self, day: date, hour: int = 17) -> Iterator[None]:
+        """Set the store's clock to the given date and hour within the block."""
+        store = self.services.store
+        original_clock, store.clock = store.clock, FixedClock(datetime.combine(day, time(hour), self.services.zone))
+        try:
+            yield
+        finally:
+            store.clock = original_clock
+
+    def create_project(self, sample: _SampleProject, call: str, closes_on: date, partner: str = "") -> int:
+        """Save a sample project's application and return its id."""
+        budget = Decimal(sample.budget_thousands * 1000 * self.rate)
+        project_id: int = self.services.projects.save_project(
+            SaveProject(
+                title=sample.title,
+                summary=sample.summary,
+                carrier_id=next(self.firms).id,
+                call_title=call,
+                closes_on=closes_on,
+                partners=(partner or next(self.firms).name, "Laboratoire de l’université"),
+                budget=budget,
+                asked=budget * 45 / 100,
+            )
+        )
+        return project_id
+
+    def prepare_meeting(
+        self, projects: Sequence[_SampleProject], call: str, held_on: date, closes_on: date, partner: str = ""
+    ) -> int:
+        """Create and review projects, put them on one meeting's agenda, and return the meeting's id.
+
+        ``partner`` takes part in the second project.
+        """
+        service, meeting_id = self.services.projects, None
+        for rank, sample in enumerate(projects):
+            project_id = self.create_project(sample, call, closes_on, partner if rank == 1 else "")
+            service.admit(project_id)
+            first, second = (self.rapporteurs[(rank + step) % len(self.rapporteurs)].person_id for step in (0, 1))
+            service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
+            for review, marks in zip(service.project(project_id).reviews, sample.marks, strict=False):
+                service.give_marks(SaveReviewScores(review_id=review.id, marks=tuple(map(int, marks))))
+            meeting_id = service.schedule(
+                ScheduleProjectReview(
+                    project_id=project_id,
+                    meeting_id=meeting_id,
+                    body_id=self.body_id,
+                    held_on=held_on,
+                    starts=time(10),
+                )
+            )
+            if sample.reasons:
+                opinion: Opinion = service.project(project_id).proposal
+                service.write_opinion(
+                    WriteOpinion(project_id=project_id, opinion=opinion, reasons=sample.reasons, advice=sample.advice)
+                )
+        assert meeting_id is not None
+        return meeting_id
+
+    def hold_meeting(
+        self, projects: Sequence[_SampleProject], call: str, held_on: date, closes_on: date, partner: str = ""
+    ) -> int:
+        """Simulate a meeting that votes on the projects, sign its minutes, and return its id."""
+        services, chair = self.services, self.rapporteurs[0]
+        with self.freeze_clock(previous_working_day(held_on - timedelta(days=22))):
+            meeting_id = self.prepare_meeting(projects, call, held_on, closes_on, partner)
+        services.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
+        meeting = LiveMeetingSimulator(services=services, meeting_id=meeting_id, held_on=held_on, zone=services.zone)
+        member_ids = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
+        required_ids = {person.person_id for person in self.rapporteurs} | {
+            recusal.party_id for vote in services.voting.resolutions(meeting_id) for recusal in vote.recused
+        }
+        meeting.check_in(
+            sorted(member_ids, key=lambda member_id: member_id not in required_ids)[:7], meeting.time_at(9, 55)
+        )
+        services.live_meeting.open_meeting(
+            OpenLiveMeeting(
+                meeting_id=meeting_id,
+                chair_id=chair.person_id,
+                chaired_by=chair.name,
+                secretary=SECRETARY,
+                at=meeting.time_at(10, 5),
+            )
+        )
+        for rank, vote in enumerate(services.voting.resolutions(meeting_id)):
+            meeting.vote(vote.id, meeting.time_at(10, 25) + timedelta(minutes=20 * rank), against=rank % 2)
+        services.live_meeting.close_meeting(meeting_id, meeting.time_at(12, 0))
+        meeting.write_minutes(chair.name)
+        services.minute_book.sign(meeting_id, held_on + timedelta(days=3))
+        return meeting_id
+
+    def send_notifications(self, meeting_id: int, held_on: date) -> None:
+        """Issue a meeting's attestations and record the letters to the applicants as sent."""
+        services = self.services
+        with self.freeze_clock(held_on):
+            services.projects.issue_attestations(meeting_id)
+            letters = services.projects.build_notifications(meeting_id)
+            channels = {
+                addressee.party_id: (addressee.channel,)
+                for addressee in letters.addressees
+                if addressee.exclusion_reason is None
+            }
+            enclosures = [enclosure.key for enclosure in letters.enclosures]
+            services.outbox.mark_sent(services.queue_mailing(letters, channels, enclosures=enclosures, held_s=0))
+
+
+def _compute_closing_date(held_on: date) -> date:
+    return next_working_day(held_on + timedelta(days=10))
+
+
+def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_full_demo: bool) -> None:
+    """Give the label commission a quorum, and create its projects and meetings.
+
+    Only the full demo sends notifications; otherwise last month's opinions remain to be notified.
+    """
+    association, body_id = services.association.detail(), board.committees[CommitteeKind.COMMISSION]
+    since, rapporteurs = date(today.year - 3, 9, 1), [board.people[rank] for rank in RAPPORTEUR_SEATS]
+    services.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.COMMISSION,
+            name="quorum",
+            value="1/2",
+            article="art. 15",
+            effective_on=since,
+        )
+    )
+    board_party_ids = {person.organisation_id for person in board.people}
+    rows = [row for row in services.overview.rows(today) if row.state is State.ACTIVE and row.id not in board_party_ids]
+    reachable_ids = {
+        addressee.party_id
+        for addressee in services.member_letters.build_letters([row.id for row in rows[:200]]).addressees
+        if addressee.exclusion_reason is None
+    }
+    firms = [row for row in rows if row.id in reachable_ids]
+    step = max(1, len(firms) // 24)
+    committee = _LabelCommitteeSimulator(
+        services=services,
+        body_id=body_id,
+        rapporteurs=rapporteurs[:-1],
+        firms=iter(firms[::step] * 3),
+        rate=1 if association.currency == "EUR" else _FRANCS_PER_EURO,
+    )
+
+    def find_working_date(days: int) -> date:
+        return previous_working_day(today + timedelta(days=days), association.territory)
+
+    former, last, coming = find_working_date(-345), find_working_date(-26), find_working_date(33)
+    if is_full_demo:
+        meeting_id = committee.hold_meeting(
+            _FORMER, f"Innovation collaborative {former.year}", former, _compute_closing_date(former)
+        )
+        committee.send_notifications(meeting_id, former)
+        funded = services.projects.projects()[0]
+        services.projects.save_follow_up(
+            SaveFollowUp(
+                project_id=funded.id,
+                noted_on=today - timedelta(days=8),
+                advance=ProjectProgress.RUNNING,
+                jobs=3,
+                aid=funded.asked,
+                aid_on=former + timedelta(days=120),
+                text="Quarante capteurs posés dans deux communes.",
+            )
+        )
+    closes_on = _compute_closing_date(last if is_full_demo else today)
+    meeting_id = committee.hold_meeting(
+        _LAST, f"Territoires numériques {last.year}", last, closes_on, rapporteurs[-1].organisation
+    )
+    if is_full_demo:
+        committee.send_notifications(meeting_id, last)
+    with committee.freeze_clock(today - timedelta(days=6)):
+        committee.prepare_meeting(_COMING, f"Transitions {coming.year}", coming, _compute_closing_date(coming))
+    committee.create_project(_NEW, f"Transitions {coming.year}", _compute_closing_date(coming))

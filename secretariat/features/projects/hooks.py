@@ -1,0 +1,44 @@
+"""Register what the projects feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.projects import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.projects import models
+
+    return [models]
+
+
+@BEFORE_COMMIT.implement(FEATURE)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.projects.committee_vote_sync import update_project_recusals
+
+    update_project_recusals(unit)
+
+
+@NOTICES.implement(FEATURE, order=30)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.projects.committee_vote_sync import build_opinion_notices
+
+    yield from build_opinion_notices(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.projects import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("projects",), _add_commands))

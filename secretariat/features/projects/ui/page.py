@@ -1,0 +1,339 @@
+"""Show labelled projects grouped by stage, and the selected one, under the meetings tab."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.application import Application
+from secretariat.core.i18n import _
+from secretariat.core.routes import (
+    LabelRulesRoute,
+    LiveMeetingRoute,
+    MailingRoute,
+    MeetingRoute,
+    MeetingStep,
+    MemberRoute,
+    NewProjectRoute,
+    NotifyOpinionsRoute,
+    ProjectRoute,
+    RequestProjectNewsRoute,
+    Route,
+)
+from secretariat.features.projects.rows import FollowUpRow, ProjectRow, ReviewRow
+from secretariat.features.projects.rules import ProjectStage
+from secretariat.features.projects.ui import workflow_display
+from secretariat.features.projects.ui.detail_view import ProjectsPageData, ProjectView
+from secretariat.features.projects.ui.workflow_display import ProjectPageAction
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.master_detail_page import MasterDetailPage, popup_below
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_SCORABLE_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+
+
+def _load_page_data(app: Application) -> ProjectsPageData:
+    return ProjectsPageData(
+        projects=app.projects.projects(),
+        rules=app.projects.rules(),
+        currency=app.association.detail().currency,
+        today=app.today,
+    )
+
+
+class ProjectsPage(MasterDetailPage):
+    """List projects and run the workflow actions on the selected one."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(context, parent)
+        self._loaded: ProjectsPageData | None = None
+        self._pending_id: int | None = None
+        self.search = SearchField(_("Project, carrier…"))
+        self.add = icon_button("plus", _("New project"), on=self.new_record, kind="secondary", key="Ctrl+N")
+        self.model = RowTableModel(
+            (workflow_display.build_project_list_column(),),
+            search=workflow_display.build_project_search_key,
+            group=workflow_display.get_project_group,
+        )
+        self.table = RowTableView(self.model, row_height=48, name=_("Labelled projects"))
+        self.view, self.empty = ProjectView(), EmptyState("tag", "")
+        self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
+        top = Panel("surface", margins=(12,), spacing=0)
+        top.add(row(self.search, self.add))
+        self.rules = button(_("Grid and days"), "link", on=self.edit_rules, tip=_("Rules of the label"))
+        self.build_layout(top, self.table, self._stack, self.rules)
+        self._live = LiveQuery(self, context, _load_page_data, self._show_data)
+        self.search.connect_table(self.table)
+        self.model.shown_changed.connect(self._restore_selection)
+        self.table.current_changed.connect(self._on_current_changed)
+        self.table.activated_row.connect(lambda _row: self.view.main.setFocus())
+        self.table.edit_requested.connect(lambda _row: self.edit_record())
+        self.table.remove_requested.connect(lambda _rows: self._remove())
+        self.table.menu_requested.connect(
+            lambda position, rows: self.build_actions_menu().popup(position) if rows else None
+        )
+        self.view.action_requested.connect(lambda name, about: self.run_project_action(ProjectPageAction[name], about))
+        self.view.news_removed.connect(self._remove_news)
+        self.view.more.clicked.connect(lambda: popup_below(self.build_actions_menu(), self.view.more))
+        self.view.documents_button.clicked.connect(
+            lambda: popup_below(self.build_documents_menu(), self.view.documents_button)
+        )
+
+    # Page interface
+
+    def go_to(self, route: Route) -> None:
+        """Open the project, the new project form or the label rules, depending on the route."""
+        match route:
+            case ProjectRoute(project_id):
+                self.leave_editor()
+                self._show_project(project_id)
+            case NewProjectRoute():
+                self.new_record()
+            case LabelRulesRoute():
+                self.edit_rules()
+
+    def search_field(self) -> SearchField:
+        return self.search
+
+    def new_record(self) -> None:
+        self._edit_application(None)
+
+    def edit_record(self) -> None:
+        self.run_project_action(ProjectPageAction.EDIT)
+
+    def edit_rules(self) -> None:
+        """Open the form of the scoring grid and lead times."""
+        self._live.call_when_loaded(lambda: self._create_forms().open_rules_form())
+
+    def get_default_focus_widget(self) -> QWidget:
+        return self.table if self.view.project is None else self.view.main
+
+    # Display
+
+    def _show_data(self, loaded: ProjectsPageData) -> None:
+        self._loaded = loaded
+        self.model.replace(loaded.projects)
+        self._restore_selection()
+
+    def _show_project(self, project_id: int) -> None:
+        self._pending_id = project_id
+        self.search.clear()
+        self._live.reload()
+
+    def _restore_selection(self) -> None:
+        """Select the pending project, else the previously shown one, else the first."""
+        if self._loaded is None:
+            return
+        rows, previous = self.table.shown_rows(), self.view.project
+        if self._pending_id is not None and self.table.select_id(self._pending_id):
+            self._pending_id = None
+        elif rows and self.table.current_row() is None and not (previous and self.table.select_id(previous.id)):
+            self.table.select_id(rows[0].id)
+        self._on_current_changed(self.table.current_row())
+
+    def _on_current_changed(self, project: ProjectRow | None) -> None:
+        if self._loaded is None:
+            return
+        if project is not None:
+            if self.table.hasFocus() and self.view.project is not None and self.view.project.id != project.id:
+                self.leave_editor()
+            self.view.show_project(project, self._loaded)
+        elif self.table.shown_rows():
+            return  # a group heading is selected
+        elif self._loaded.projects:
+            self.empty.set_texts(_("No project matches"), _("Change the search or the filter."))
+            self.empty.set_actions([button(_("Show all projects"), on=self.search.clear)])
+        else:
+            self.empty.set_texts(
+                _("No project yet"),
+                _(
+                    "A member asks for your label? Note the project and the day on"
+                    " which its call closes: the other days are counted back."
+                ),
+            )
+            self.empty.set_actions([button(_("New project"), on=self.new_record)])
+        self._stack.setCurrentIndex(0 if project is None else 1)
+
+    def _get_shown_project(self) -> ProjectRow | None:
+        return self.view.project if self._stack.currentIndex() else None
+
+    def _create_forms(self) -> ProjectForms:
+        assert self._loaded is not None
+        return ProjectForms(self, self._loaded)
+
+    # Project actions
+
+    def run_project_action(self, action: ProjectPageAction, target: Any = None) -> None:
+        """Run an action on the displayed project, or explain which step must come first."""
+        project, app = self._get_shown_project(), self.app
+        if project is None:
+            return
+        current, forms, go = project.current_opinion, self._create_forms(), self.context.go_to
+        if obstacle := _find_obstacle(project, action):
+            self.context.notify(obstacle, kind="refused")
+        elif action in (ProjectPageAction.EDIT, ProjectPageAction.AGAIN):
+            self._edit_application(project, is_copy=action is ProjectPageAction.AGAIN)
+        elif action is ProjectPageAction.ADMIT:
+            self.run_action(partial(app.projects.admit, project.id))
+        elif action is ProjectPageAction.RESUME:
+            self.run_action(partial(app.projects.resume, project.id))
+        elif action is ProjectPageAction.RAPPORTEURS or (action is ProjectPageAction.MARKS and not project.reviews):
+            self.run_action(app.committees.person_choices, partial(forms.open_rapporteurs_form, project))
+        elif action is ProjectPageAction.MARKS:
+            next_review: ReviewRow = next(
+                (review for review in project.reviews if not review.marks), project.reviews[0]
+            )
+            forms.open_marks_form(project, target or next_review)
+        elif action is ProjectPageAction.SCHEDULE:
+            self.run_action(
+                lambda: (app.projects.open_meetings(), app.committees.committees(), app.projects.last_committee()),
+                partial(forms.open_schedule_form, project),
+            )
+        elif action is ProjectPageAction.OPINION:
+            forms.open_opinion_form(project)
+        elif action is ProjectPageAction.NEWS:
+            forms.open_follow_up_form(project, target)
+        elif action is ProjectPageAction.MAILING and current is not None and current.mailing_id is not None:
+            self.context.go_to(MailingRoute(current.mailing_id))
+        elif action is ProjectPageAction.NOTIFY and current is not None:
+            self._compose_notifications(current.meeting_id, project.id)
+        elif project.opinions:
+            meeting_id = (current or project.opinions[-1]).meeting_id
+            go(LiveMeetingRoute(meeting_id) if action is ProjectPageAction.SITTING else MeetingRoute(meeting_id))
+
+    def _edit_application(self, project: ProjectRow | None, *, is_copy: bool = False) -> None:
+        app = self.app
+
+        def open_form(choices: Any) -> None:
+            self._create_forms().open_application_form(project, choices, self._show_project, is_copy=is_copy)
+
+        self._live.call_when_loaded(
+            lambda: self.run_action(lambda: (app.dues.payers(), app.association.detail().territory), open_form)
+        )
+
+    def _compose_notifications(self, meeting_id: int, project_id: int) -> None:
+        """Assign numbers to the meeting's labels if needed, then open the mail composer."""
+        assert self._loaded is not None
+        route = NotifyOpinionsRoute(meeting_id, project_id)
+        if any(project.awaits_number(meeting_id) for project in self._loaded.projects):
+            self.run_action(
+                partial(self.app.projects.issue_attestations, meeting_id), lambda _numbers: self.context.go_to(route)
+            )
+        else:
+            self.context.go_to(route)
+
+    def end_project(self) -> None:
+        """Open the form that ends the displayed project."""
+        if (project := self._get_shown_project()) is not None:
+            self._create_forms().open_stop_form(project)
+
+    def _remove(self) -> None:
+        if (project := self._get_shown_project()) is not None:
+            self.run_action(partial(self.app.projects.remove, project.id, project.version))
+
+    def _remove_news(self, news: FollowUpRow) -> None:
+        self.run_action(partial(self.app.projects.remove_follow_up, news.id, news.version))
+
+    def build_actions_menu(self) -> QMenu:
+        """Build the menu of secondary actions on the displayed project."""
+        menu, project, go = PlainMenu(self), self._get_shown_project(), self.context.go_to
+        if project is None:
+            return menu
+        stage = project.stage
+        menu.addAction(_(ProjectPageAction.EDIT.value), self.edit_record)
+        menu.addAction(_("Show the carrier"), lambda: go(MemberRoute(project.carrier_id)))
+        if stage is ProjectStage.REVIEW:
+            menu.addAction(
+                _(ProjectPageAction.SCHEDULE.value), lambda: self.run_project_action(ProjectPageAction.SCHEDULE)
+            )
+        if stage is ProjectStage.SCHEDULED:
+            menu.addAction(
+                _("Take off the agenda"), lambda: self.run_action(partial(self.app.projects.unschedule, project.id))
+            )
+        if stage is ProjectStage.FOLLOWED:
+            menu.addAction(_("Ask for news…"), lambda: go(RequestProjectNewsRoute(project.id)))
+        menu.addAction(_("Present it for another call…"), lambda: self.run_project_action(ProjectPageAction.AGAIN))
+        menu.addSeparator()
+        if project.stop is None and project.label is not None:
+            menu.addAction(_("Withdraw the label"), self.end_project)
+        elif stage in (ProjectStage.RECEIVED, ProjectStage.REVIEW, ProjectStage.READY):
+            menu.addAction(_("Not admissible, or withdrawn…"), self.end_project)
+        if not project.opinions:
+            menu.addAction(_("Remove (typed by mistake)"), self._remove)
+        return menu
+
+    def build_documents_menu(self) -> QMenu:
+        """Build the menu of the displayed project's printable documents."""
+        menu, project, service = PlainMenu(self), self._get_shown_project(), self.app.projects
+        if project is None:
+            return menu
+
+        def add_document(title: str, name: str, write: Callable[[Any], Any], is_available: object = True) -> None:
+            menu.addAction(
+                title,
+                lambda: preview_print(
+                    self.context,
+                    self,
+                    lambda target, _progress: write(target),
+                    title=title,
+                    file_name=f"{title} - {name}.pdf",
+                    progress_title=title,
+                ),
+            ).setEnabled(bool(is_available))
+
+        label, current = project.label, project.current_opinion
+        meeting_id = current.meeting_id if current is not None else 0
+        add_document(
+            _("Attestation of the label"),
+            project.title,
+            partial(service.print_attestation, project.id),
+            label and label.number and project.stop is None,
+        )
+        add_document(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
+        add_document(
+            _("Undertaking of confidentiality"),
+            current.given_on.isoformat() if current else "",
+            partial(service.print_undertaking, meeting_id),
+            current,
+        )
+        minutes = menu.addAction(
+            _("Minutes"), lambda: self.context.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+        )
+        minutes.setEnabled(current is not None and current.figures is not None)
+        return menu
+
+
+def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
+    """Return why an action is not possible now, or an empty string."""
+    stage, current = project.stage, project.current_opinion
+    if action in (
+        ProjectPageAction.EDIT,
+        ProjectPageAction.AGAIN,
+        ProjectPageAction.ADMIT,
+        ProjectPageAction.RESUME,
+        ProjectPageAction.MEETING,
+        ProjectPageAction.SITTING,
+    ):
+        return ""
+    if project.stop is not None:
+        return _("“{title}” was ended: take it up again first.", title=project.title)
+    if stage is ProjectStage.RECEIVED:
+        return _("Say first whether the file of “{title}” is admissible.", title=project.title)
+    if action in (ProjectPageAction.RAPPORTEURS, ProjectPageAction.MARKS) and stage not in _SCORABLE_STAGES:
+        return _("The committee has voted: the grid stays as it saw it.")
+    if action is ProjectPageAction.OPINION and (current is None or stage is ProjectStage.READY):
+        return _("“{title}” is on no agenda: choose its committee first.", title=project.title)
+    if action is ProjectPageAction.NEWS and project.label is None:
+        return _("“{title}” is not labelled: there is nothing to follow up.", title=project.title)
+    return ""

@@ -1,0 +1,235 @@
+"""Derive a project's status pill, workflow steps, next action and list columns."""
+
+from __future__ import annotations
+
+import enum
+from datetime import date
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_short_date, format_short_day_month
+from secretariat.core.text_normalization import search_key
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.rows import OpinionRow, ProjectRow
+from secretariat.features.projects.rules import RAPPORTEUR_COUNT, Opinion, ProjectStage
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
+from secretariat.ui.widgets.table_column import TableColumn
+
+
+class ProjectPageAction(enum.StrEnum):
+    """Action on the displayed project; the value is its button label."""
+
+    EDIT = N_("Edit the file")
+    ADMIT = N_("The file is admissible")
+    RAPPORTEURS = N_("Name the rapporteurs")
+    MARKS = N_("Type the marks")
+    SCHEDULE = N_("Put it to the committee")
+    OPINION = N_("Write the opinion")
+    MEETING = N_("Show the meeting")
+    SITTING = N_("Go to the sitting")
+    NOTIFY = N_("Notify")
+    MAILING = N_("See the mailing")
+    NEWS = N_("Note some news")
+    AGAIN = N_("Present it again")
+    RESUME = N_("Take up again")
+
+
+_OPINION_STYLES = {
+    Opinion.LABELLED: ("ok", "done"),
+    Opinion.RESERVES: ("ok", "part"),
+    Opinion.ADJOURNED: ("warn", "wait"),
+    Opinion.REFUSED: ("neutral", "none"),
+}
+_GROUPS = {
+    ProjectStage.TO_NOTIFY: (0, N_("To notify")),
+    ProjectStage.RECEIVED: (1, N_("Being examined")),
+    ProjectStage.REVIEW: (1, N_("Being examined")),
+    ProjectStage.READY: (1, N_("Being examined")),
+    ProjectStage.SCHEDULED: (2, N_("On the agenda")),
+    ProjectStage.FOLLOWED: (3, N_("Labelled projects")),
+    ProjectStage.CLOSED: (4, N_("Projects that are closed")),
+}
+
+
+def get_project_group(project: ProjectRow) -> tuple[int, str]:
+    """Return the (sort rank, title) of the list group for a project's stage."""
+    rank, title = _GROUPS[project.stage]
+    return rank, _(title)
+
+
+def build_project_search_key(project: ProjectRow) -> str:
+    """Build a project's search key from its title, carrier, call, label number and partners."""
+    number = (project.label.number or "") if project.label is not None else ""
+    return search_key(project.title, project.carrier, project.call_title, number, *project.partners)
+
+
+def get_opinion_pill(opinion: Opinion) -> tuple[str, str, str]:
+    """Return the (text, tone, symbol) of an opinion's pill."""
+    return _(opinion.label), *_OPINION_STYLES[opinion]
+
+
+def get_project_state_pill(project: ProjectRow) -> tuple[str, str, str]:
+    """Return the (text, tone, symbol) of a project's status pill."""
+    stage, current, text = project.stage, project.current_opinion, projects_text.format_project_state(project)
+    if stage is ProjectStage.CLOSED:
+        return text, "neutral", "none"
+    if stage is ProjectStage.TO_NOTIFY:
+        return text, "bad", "act"
+    if stage in (ProjectStage.FOLLOWED, ProjectStage.READY) and current is not None and current.opinion is not None:
+        return get_opinion_pill(current.opinion)
+    return text, "info", "wait"
+
+
+def get_opinion_vote_pill(opinion: OpinionRow) -> tuple[str, str, str]:
+    """Return the (text, tone, symbol) of the pill for the vote on an opinion."""
+    if opinion.is_given and opinion.opinion is not None:
+        return get_opinion_pill(opinion.opinion)
+    if opinion.is_voted:
+        return _("Opinion to confirm"), "warn", "act"
+    if opinion.state is ResolutionState.REJECTED:
+        return _("Proposal rejected"), "neutral", "none"
+    return (_("To be put to the vote"), "info", "wait") if opinion.is_awaited else (_("Not voted"), "neutral", "none")
+
+
+def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageAction:
+    """Return the next workflow action for a project, as offered by the main button."""
+    stage, current = project.stage, project.current_opinion
+    if project.stop is not None:
+        return ProjectPageAction.RESUME
+    if stage is ProjectStage.TO_NOTIFY and current is not None:
+        return (
+            ProjectPageAction.MAILING
+            if current.is_written
+            else ProjectPageAction.NOTIFY
+            if current.is_complete
+            else ProjectPageAction.OPINION
+        )
+    if stage is ProjectStage.SCHEDULED and current is not None:
+        if current.state is ResolutionState.REJECTED:
+            return ProjectPageAction.OPINION
+        if current.meeting_state is MeetingState.OPEN:
+            return ProjectPageAction.SITTING
+        if project.note is not None:
+            return (
+                ProjectPageAction.OPINION
+                if not current.reasons
+                else ProjectPageAction.SITTING
+                if current.given_on == today
+                else ProjectPageAction.MEETING
+            )
+    if stage in (ProjectStage.REVIEW, ProjectStage.SCHEDULED):
+        return ProjectPageAction.MARKS if len(project.reviews) >= RAPPORTEUR_COUNT else ProjectPageAction.RAPPORTEURS
+    if stage is ProjectStage.READY and current is not None and current.is_voted and project.closes_on < today:
+        return ProjectPageAction.AGAIN  # adjourned, and its call has closed
+    return {
+        ProjectStage.RECEIVED: ProjectPageAction.ADMIT,
+        ProjectStage.READY: ProjectPageAction.SCHEDULE,
+        ProjectStage.FOLLOWED: ProjectPageAction.NEWS,
+    }.get(stage, ProjectPageAction.AGAIN)
+
+
+def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
+    """Build the workflow steps of a project (NET-32), each keyed by the name of its action."""
+    current, days, score = project.current_opinion, project.days, project.note
+    voted = current if current is not None and current.is_voted and project.stage is not ProjectStage.READY else None
+    submitted = current if current is not None and project.stage is not ProjectStage.READY else None
+
+    def format_date(day: date) -> str:
+        return _("on {date}", date=format_short_day_month(day, today))
+
+    def format_deadline(day: date) -> str:
+        return _("until {date}", date=format_short_day_month(day, today))
+
+    count, news = len(project.reviews), project.follow_up_on
+    step_specs = (
+        (
+            ProjectPageAction.EDIT,
+            _("Project file"),
+            project.admitted_on is not None,
+            format_date(project.admitted_on) if project.admitted_on else format_deadline(days.file_on),
+        ),
+        (
+            ProjectPageAction.RAPPORTEURS,
+            _("Rapporteurs"),
+            count >= RAPPORTEUR_COUNT,
+            ngettext("{count} named", "{count} named", count) if count else _("to be named"),
+        ),
+        (
+            ProjectPageAction.MARKS,
+            _("Grid"),
+            score is not None,
+            format_deadline(days.review_on) if score is None else projects_text.format_score_out_of_five(score),
+        ),
+        (
+            ProjectPageAction.MEETING if submitted else ProjectPageAction.SCHEDULE,
+            _("Committee"),
+            voted is not None,
+            format_date(submitted.given_on) if submitted else format_deadline(days.committee_on),
+        ),
+        (
+            ProjectPageAction.NOTIFY if voted and voted.is_complete else ProjectPageAction.OPINION,
+            _("Opinion"),
+            bool(voted and voted.notified_on),
+            ""
+            if voted is None
+            else format_date(voted.notified_on)
+            if voted.notified_on
+            else _("still to leave")
+            if voted.is_written
+            else format_deadline(project.closes_on),
+        ),
+        (
+            ProjectPageAction.NEWS,
+            _("Follow-up"),
+            bool(project.follow_ups) and news is None,
+            format_deadline(news) if news else "",
+        ),
+    )
+    first = 4 if voted else 0  # a committee may vote without waiting for the grid
+    unfinished = (
+        rank for rank, (_ask, _name, is_done, _detail) in enumerate(step_specs) if rank >= first and not is_done
+    )
+    current_index = None if project.stage is ProjectStage.CLOSED else next(unfinished, None)
+    steps = []
+    for rank, (action, name, is_done, detail) in enumerate(step_specs):
+        state: StepState = "done" if is_done else "current" if rank == current_index else "later"
+        steps.append(
+            ProgressStep(
+                key=action.name, name=name, detail=detail if is_done or current_index is not None else "", state=state
+            )
+        )
+    return steps
+
+
+def build_project_list_column() -> TableColumn:
+    """Build the single two-line column of the project list."""
+    return TableColumn(
+        key="title",
+        title=lambda: _("Project"),
+        kind="two_lines",
+        width=160,
+        stretch=1,
+        second=lambda row: f"{projects_text.format_project_state(row)} · {row.carrier}",
+        tip=lambda row: f"{row.title}\n{row.carrier}",
+        written=_build_export_columns(),
+    )
+
+
+def _build_export_columns() -> tuple[TableColumn, ...]:
+    """Build the export columns, without the marks, which are confidential to the committee."""
+    return (
+        TableColumn(key="title", title=lambda: _("Project"), width=220),
+        TableColumn(key="carrier", title=lambda: _("Carrier"), width=160),
+        TableColumn(key="partners", title=lambda: _("Partners"), text=lambda row: ", ".join(row.partners), width=180),
+        TableColumn(key="call_title", title=lambda: _("Call for projects"), width=160),
+        TableColumn(
+            key="closes_on",
+            title=lambda: _("Closing day of the call"),
+            width=90,
+            text=lambda row: format_short_date(row.closes_on),
+            value=lambda row: row.closes_on,
+        ),
+        TableColumn(key="state", title=lambda: _("State"), text=projects_text.format_project_state, width=130),
+        TableColumn(key="number", title=lambda: _("Number"), text=lambda row: (row.label and row.label.number) or ""),
+    )

@@ -1,0 +1,420 @@
+"""Open the editing forms of a project in place of its cards."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import time
+from decimal import Decimal
+from typing import Any
+
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, get_choice_labels
+from secretariat.core.locale_formatting import format_date, format_long_date, format_number, format_short_date
+from secretariat.core.money import get_currency
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
+from secretariat.features.committees.rules import JOINABLE_KINDS
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.dues.rows import PayerRow
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit, format_payer_label
+from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.commands import (
+    THRESHOLD_FIELDS,
+    NameRapporteurs,
+    SaveFollowUp,
+    SaveLabelRules,
+    SaveProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
+    StopProject,
+    WriteOpinion,
+)
+from secretariat.features.projects.rows import CommitteeMeetingChoice, FollowUpRow, ProjectRow, ReviewRow
+from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStopReason, compute_project_deadlines
+from secretariat.features.projects.rules.scoring_grid import MAX_CRITERIA, MAX_MARK
+from secretariat.features.projects.ui.detail_view import ProjectsPageData
+from secretariat.ui.kit.master_detail_page import MasterDetailPage, build_identity_kwargs
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_MARK_ERROR = N_("Type a mark from 0 to 5.")
+
+
+class ScoreEdit(ValueEdit[Decimal]):
+    """Edit a score out of 5, such as « 3,5 »."""
+
+    def _parse(self, text: str) -> Decimal:
+        whole, _point, part = text.strip().replace(",", ".").partition(".")
+        if not (f"{whole}{part}".isascii() and f"{whole}{part}".isdecimal()) or len(whole) > 1 or len(part) > 2:
+            raise UserError(N_("Type a note from 0 to 5, no higher than the one before it."))
+        return Decimal(f"{whole or 0}.{part or 0}")
+
+    def _format(self, value: Decimal) -> str:
+        return format_number(value)
+
+
+class CarrierEdit(PayerEdit):
+    """Choose the carrying member, resolving the name again when a draft is restored."""
+
+    def setText(self, text: str | None) -> None:
+        """Set the text and select the payer whose label matches it, if any."""
+        super().setText(text)
+        if self._chosen is None or text != format_payer_label(self._chosen):
+            self._chosen = next((payer for payer in self._payers if format_payer_label(payer) == text), None)
+
+
+class ProjectForms:
+    """Open one form per method; the caller loads the choices beforehand."""
+
+    def __init__(self, page: MasterDetailPage, loaded: ProjectsPageData) -> None:
+        self._page, self._loaded, self._service = page, loaded, page.app.projects
+
+    def _build_date_edit(self, tense: DateTense) -> DateEdit:
+        return DateEdit(tense, today=self._page.context.today)
+
+    def _build_money_edit(self) -> MoneyEdit:
+        return MoneyEdit(currency=get_currency(self._loaded.currency))
+
+    def open_application_form(
+        self,
+        project: ProjectRow | None,
+        choices: tuple[Sequence[PayerRow], str],
+        then: Callable[[int], Any],
+        *,
+        is_copy: bool = False,
+    ) -> None:
+        """Open the form of a project's application; ``choices`` is (members, territory).
+
+        With ``is_copy``, the form creates a new project for another call.
+        """
+        members, territory = choices
+        form, carrier, call, loaded = FormWidget(), CarrierEdit(), QLineEdit(), self._loaded
+        carrier.set_payers(members)
+        closings = {other.call_title: other.closes_on for other in loaded.projects if other.closes_on >= loaded.today}
+        call.setCompleter(make_completer(list(closings), call))
+        closing = self._build_date_edit(DateTense.COMING)
+
+        def build_deadline_hint(day: Any) -> tuple[str, str]:
+            committee_on = compute_project_deadlines(day, loaded.rules.delays, territory).committee_on
+            return "ok", _("Committee by {date}", date=format_long_date(committee_on))
+
+        autofilled = [(project.call_title, project.closes_on)] if project else []
+
+        def fill_closing_date() -> None:
+            """Fill in the closing date of a known call, unless the user typed a date."""
+            is_from_previous_call = (
+                autofilled and autofilled[-1][0] != call.text() and autofilled[-1][1] == closing.value()
+            )
+            if call.text() in closings and (is_from_previous_call or not closing.text()):
+                closing.set_value(closings[call.text()])
+                autofilled.append((call.text(), closings[call.text()]))
+
+        call.editingFinished.connect(fill_closing_date)
+        form.add("title", _("Title of the project"), QLineEdit(), 7, required=True)
+        form.add("carrier_id", _("Carrier"), carrier, 5, required=True)
+        form.add("call_title", _("Call for projects"), call, 7, required=True)
+        form.add("closes_on", _("Closing day of the call"), closing, 5, required=True, check=build_deadline_hint)
+        form.add(
+            "partners",
+            _("Partners"),
+            TagsEdit(suggestions=[member.name for member in members], name=_("Partners")),
+            help=_("Members, or any name"),
+        )
+        form.add("budget", _("Budget"), self._build_money_edit(), 4)
+        form.add("asked", _("Aid asked"), self._build_money_edit(), 4)
+        form.add("received_on", _("Received on"), self._build_date_edit(DateTense.PAST), 4)
+        form.add("summary", _("In a few lines"), QPlainTextEdit())
+        values = {key: getattr(project, key, None) for key in form.fields}
+        values["partners"] = values["partners"] or ()
+        existing = None if is_copy else project
+        if existing is None:
+            values |= {"received_on": loaded.today, "call_title": "", "closes_on": None}
+        follows = project if is_copy else None
+        if follows and (adjournment := follows.adjournment):
+            adjournment_note = _(
+                "Adjourned on {date}, for the call “{call}”.",
+                date=format_date(adjournment.given_on),
+                call=follows.call_title,
+            )
+            values["summary"] = f"{follows.summary}\n{adjournment_note}".strip()
+        self._page.open_editor(
+            form,
+            values,
+            lambda typed: SaveProject(
+                **typed, **build_identity_kwargs("project_id", existing), follows_id=follows.id if follows else None
+            ),
+            self._service.save_project,
+            title=_("Edit the file") if existing else _("New project"),
+            then=then,
+            draft=f"project:{existing.id}" if existing else f"project:new:{project.id if project else ''}",
+        )
+        if project is not None and not carrier.text():
+            carrier.show_payer(project.carrier_id, project.carrier, "")
+
+    def open_rapporteurs_form(self, project: ProjectRow, people: Sequence[CommitteePersonChoice]) -> None:
+        """Open the form that appoints a project's two reviewers among ``people``."""
+        form, values = FormWidget(), dict[str, Any]()
+        field_titles = {"first_id": _("First rapporteur"), "second_id": _("Second rapporteur")}
+        for (key, title), review in zip(field_titles.items(), (*project.reviews, None, None), strict=False):
+            field = CommitteePersonField()
+            field.set_choices(people)
+            form.add(key, title, field, 6, missing=_("Choose a person of the list: a project has two rapporteurs."))
+            values[key] = next((person for person in people if review and person.person_id == review.person_id), None)
+        form.add_widget(
+            label(
+                _("Neither may belong to the carrier or a partner. Who is replaced loses his marks."),
+                "small",
+                wrap=True,
+            )
+        )
+        self._page.open_editor(
+            form,
+            values,
+            lambda typed: NameRapporteurs(
+                project_id=project.id,
+                **{key: typed[key].person_id for key in field_titles},
+                over=frozenset(review.person_id for review in project.reviews),
+            ),
+            self._service.name_rapporteurs,
+            title=_("Rapporteurs"),
+            subtitle=project.title,
+            draft=f"project-rapporteurs:{project.id}",
+        )
+
+    def open_marks_form(self, project: ProjectRow, review: ReviewRow) -> None:
+        """Open the form of a reviewer's marks, with a score that updates while typing."""
+        form, grid, score_label = FormWidget(), project.grid, label("", "strong")
+        keys = [f"mark_{rank}" for rank in range(len(grid.criteria))]
+        for key, (name, weight) in zip(keys, grid.criteria, strict=True):
+            title = _("{name} (weight {weight})", name=name, weight=weight)
+            form.add(
+                key,
+                title.replace("&", "&&"),
+                CountEdit(_MARK_ERROR, minimum=0, max_digits=1),
+                4,
+                missing=_(_MARK_ERROR),
+                check=lambda mark: ("error", _(_MARK_ERROR)) if mark > MAX_MARK else None,
+            )
+        form.add_widget(score_label)
+        form.add("comment", _("What the rapporteur says"), QPlainTextEdit())
+
+        def update_score() -> None:
+            marks = [form.value(key) for key in keys]
+            is_complete = all(mark is not None and mark <= MAX_MARK for mark in marks)
+            score_label.setText(
+                projects_text.format_score_out_of_five(grid.compute_score(marks))
+                if is_complete
+                else _("Each criterion from 0 to 5")
+            )
+
+        form.changed.connect(update_score)
+        self._page.open_editor(
+            form,
+            {**dict(zip(keys, review.marks, strict=False)), "comment": review.comment},
+            lambda typed: SaveReviewScores(
+                review_id=review.id,
+                version=review.version,
+                comment=typed["comment"],
+                marks=tuple(typed[key] for key in keys),
+            ),
+            self._service.give_marks,
+            title=_("Marks of {name}", name=review.name),
+            subtitle=project.title,
+            draft=f"project-marks:{review.id}",
+        )
+        update_score()
+
+    def open_schedule_form(
+        self, project: ProjectRow, choices: tuple[Sequence[CommitteeMeetingChoice], Sequence[CommitteeRow], Any]
+    ) -> None:
+        """Open the form that puts a project on a committee's agenda.
+
+        ``choices`` is (open meetings, committees, id of the committee used last).
+        """
+        meetings, committees, last_id = choices
+        form, today, latest = FormWidget(), self._loaded.today, project.days.committee_on
+        eligible = [choice for choice in meetings if choice.held_on <= project.closes_on]
+        meeting = ComboField(
+            [
+                *((choice.id, f"{format_short_date(choice.held_on)} · {choice.title}") for choice in eligible),
+                (None, _("A new meeting")),
+            ]
+        )
+        groups = [(committee.id, committee.name) for committee in committees if committee.kind in JOINABLE_KINDS]
+        if last_id is None and _("Labelling committee") not in dict(groups).values():
+            groups.insert(0, (None, _("Labelling committee, to be created")))  # type: ignore[arg-type]
+        hint = _(
+            "The call closes on {closing}: the committee sits by {date}.",
+            closing=format_date(project.closes_on),
+            date=format_long_date(latest),
+        )
+        form.add("meeting_id", _("Meeting"), meeting, help=hint)
+        new_meeting_fields = (
+            form.add("body_id", _("Body"), ComboField(groups), 6),
+            form.add("held_on", _("Day"), self._build_date_edit(DateTense.COMING), 3),
+            form.add("starts", _("Hour"), TimeEdit(), 3),
+        )
+
+        def update_visibility() -> None:
+            for field in new_meeting_fields:
+                field.setVisible(meeting.value() is None)
+
+        meeting.currentIndexChanged.connect(update_visibility)
+        suited = [choice.id for choice in eligible if choice.body_id == last_id and today <= choice.held_on <= latest]
+        day = max(latest, today)
+        is_taken = any((choice.body_id, choice.held_on) == (last_id, day) for choice in meetings)
+        values = {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10)}
+        meeting.setCurrentIndex(meeting.findData(suited[0]) if suited else meeting.count() - 1)
+        self._page.open_editor(
+            form,
+            values,
+            lambda typed: ScheduleProjectReview(project_id=project.id, **typed),
+            self._service.schedule,
+            title=_("Put it to the committee"),
+            subtitle=project.title,
+            draft=f"project-meeting:{project.id}",
+        )
+        update_visibility()
+
+    def open_opinion_form(self, project: ProjectRow) -> None:
+        """Open the form of the committee's opinion; texts already adopted are read-only."""
+        current, form = project.current_opinion, FormWidget()
+        assert current is not None
+        if current.is_amended or (current.is_voted and not current.is_given):
+            form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=current.voted_text), wrap=True))
+        choice = ComboField([(None, "—"), *((opinion, _(opinion.label)) for opinion in Opinion)])
+        choice.setEnabled(not current.is_given)
+        form.add(
+            "opinion",
+            _("Opinion") if current.is_voted else _("Opinion to put to the vote"),
+            choice,
+            required=True,
+            help=projects_text.format_grid_proposal(project) if project.proposal else "",
+        )
+        settled = projects_text.get_adopted_parts(current)
+        for key, title in (("reasons", _("Reasons")), ("advice", _("Reserves, or what to improve"))):
+            form.add(
+                key,
+                title,
+                QPlainTextEdit(readOnly=key in settled),
+                required=key == "reasons",
+                help=_("The committee voted this text: it no longer changes.") * (key in settled),
+            )
+        values = {key: getattr(current, key) for key in form.fields} | settled
+        if current.is_amended:  # the carrier is notified of the text as voted
+            values |= projects_text.parse_opinion_resolution(current.voted_text)
+        if not current.is_given and (current.figures is not None or current.is_amended):
+            values["opinion"] = None  # the drafted opinion is not the one that was voted
+        self._page.open_editor(
+            form,
+            values,
+            lambda typed: WriteOpinion(project_id=project.id, version=current.version, **typed),
+            self._service.write_opinion,
+            title=_("Opinion of the committee"),
+            subtitle=project.title,
+            draft=f"project-opinion:{current.id}",
+        )
+
+    def open_follow_up_form(self, project: ProjectRow, existing: FollowUpRow | None) -> None:
+        """Open the form that adds or corrects a project's progress report."""
+        form, last = FormWidget(), existing or next(reversed(project.follow_ups), None)
+        form.add("noted_on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
+        form.add(
+            "advance", _("Where the project stands"), EnumField(ProjectProgress, get_choice_labels(ProjectProgress)), 8
+        )
+        form.add("aid", _("Aid obtained, in all"), self._build_money_edit(), 4)
+        form.add("aid_on", _("Notified on"), self._build_date_edit(DateTense.PAST), 4)
+        form.add("jobs", _("Jobs created so far"), CountEdit(minimum=0, max_digits=5), 4)
+        form.add("text", _("What the carrier says"), QPlainTextEdit())
+        values = {
+            "noted_on": existing.noted_on if existing else self._loaded.today,
+            "text": existing.text if existing else "",
+            "advance": last.advance if last else ProjectProgress.AWAITING,
+            "jobs": last and last.jobs,
+            "aid": project.aid,
+            "aid_on": project.aid_on,
+        }
+        self._page.open_editor(
+            form,
+            values,
+            lambda typed: SaveFollowUp(
+                project_id=project.id,
+                **build_identity_kwargs("follow_up_id", existing),
+                **typed,
+                over=(project.aid, project.aid_on),
+            ),
+            self._service.save_follow_up,
+            title=_("News of the project"),
+            subtitle=project.title,
+            # Not a "new" draft, which would keep every field: the aid must stay in step with the project.
+            draft=f"project-news:{existing.id}" if existing else f"project-news:of:{project.id}",
+        )
+
+    def open_stop_form(self, project: ProjectRow) -> None:
+        """Open the form that ends a project or withdraws its label."""
+        form = FormWidget()
+        stops = (
+            [ProjectStopReason.WITHDRAWN]
+            if project.label
+            else [ProjectStopReason.INADMISSIBLE, ProjectStopReason.GIVEN_UP]
+        )
+        form.add("stop", _("State"), ComboField([(reason, _(reason.label)) for reason in stops]), 8)
+        form.add("on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
+        form.add("reason", _("Reason"), QPlainTextEdit(), required=True)
+        self._page.open_editor(
+            form,
+            {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
+            lambda typed: StopProject(project_id=project.id, **typed),
+            self._service.stop,
+            title=_("Withdraw the label") if project.label else _("End the project"),
+            subtitle=project.title,
+            draft=f"project-stop:{project.id}",
+        )
+
+    def open_rules_form(self) -> None:
+        """Open the form of the scoring grid, its thresholds and the lead times."""
+        form, rules, values = FormWidget(), self._loaded.rules, dict[str, Any]()
+        form.add_section(_("The grid"))
+        ranks = range(MAX_CRITERIA)
+        for rank, (name, weight) in zip(ranks, (*rules.grid.criteria, *[("", None)] * MAX_CRITERIA), strict=False):
+            form.add(f"name_{rank}", _("Criterion {rank}", rank=rank + 1), QLineEdit(), 4)
+            control = CountEdit()
+            control.setAccessibleName(_("Weight of criterion {rank}", rank=rank + 1))
+            form.add(f"weight_{rank}", _("Weight"), control, 2)
+            values |= {f"name_{rank}": name, f"weight_{rank}": weight}
+        form.add_section(_("What the note proposes"))
+        titles = (_("Labelled from"), _("With reserves from"), _("Adjourned from"))
+        for key, title, threshold in zip(THRESHOLD_FIELDS, titles, rules.grid.floors, strict=True):
+            form.add(key, title, ScoreEdit(), 4)
+            values[key] = Decimal(threshold) / 100
+        form.add_section(_("Days counted back"))
+        for key, title in (
+            ("committee_days", _("Committee before the closing")),
+            ("review_days", _("Marks before the committee")),
+            ("file_days", _("File before the committee")),
+        ):
+            form.add(key, title, CountEdit(minimum=0), 4)
+            values[key] = getattr(rules.delays, key)
+        form.add("members_only", _("Carrier"), QCheckBox(_("Only an active member may carry a project")))
+
+        def build_command(typed: dict[str, Any]) -> SaveLabelRules:
+            criteria = tuple((typed.pop(f"name_{rank}"), typed.pop(f"weight_{rank}")) for rank in ranks)
+            return SaveLabelRules(criteria=criteria, version=rules.version, **typed)
+
+        self._page.open_editor(
+            form,
+            values | {"members_only": rules.members_only},
+            build_command,
+            self._service.save_rules,
+            title=_("Rules of the label"),
+            subtitle=_("Projects that have marks keep their grid."),
+            draft="label-rules",
+        )
+        form.focus("name_0")

@@ -1,0 +1,12 @@
+"""Report the relations between voting members to the board before an assembly."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "dues", "meetings", "members"),
+    is_optional=True,
+    title=N_("Related members"),
+    summary=N_("Before an assembly, see which voters are linked to each other."),
+)

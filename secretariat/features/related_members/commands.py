@@ -1,0 +1,26 @@
+"""Define the commands of the related members report."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, fields
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.features.related_members.rules import RelatedMembersLimits
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetRelatedMembersLimits:
+    """Set the report's thresholds for all assemblies. Raises ``ValidationError``."""
+
+    group_percent: int | None
+    newcomers_percent: int | None
+    days: int | None
+    sponsored: int | None
+    proxies: int | None
+    over: RelatedMembersLimits | None = None  # the limits that the user saw when editing
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        for limit_field in fields(RelatedMembersLimits):
+            check.check_range(limit_field.name, 1, 730 if limit_field.name == "days" else 100, is_required=True)
+        check.finish()

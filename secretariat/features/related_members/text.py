@@ -1,0 +1,221 @@
+"""Write the related members report for screen and print: each fact with its source and its rule."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from fractions import Fraction
+from string import ascii_uppercase
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_percent, format_short_date
+from secretariat.core.text_normalization import sort_name
+from secretariat.features.association.rules import Statutes
+from secretariat.features.related_members.rows import (
+    FindingsChapter,
+    FindingText,
+    RelatedVotersReport,
+    VoterGroupWeight,
+)
+from secretariat.features.related_members.rules import MemberRelationKind, SharedMemberFact
+
+_RECORDS = N_("from the records of the members")
+_SOURCES = {
+    MemberRelationKind.PAYER: N_("from records and payments"),
+    MemberRelationKind.REPRESENTATIVE: N_("from the contacts"),
+    MemberRelationKind.DOMAIN: N_("from records and contacts"),
+}
+
+
+def get_report_title() -> str:
+    return _("Ties between voters")
+
+
+def get_report_disclaimer() -> str:
+    return _("For the executive committee only. This page brings known facts together; it accuses nobody.")
+
+
+def format_report_basis(findings: RelatedVotersReport) -> str:
+    """Describe the assembly and the totals of voters and votes that percentages refer to."""
+    text = _("{title}, {date}.", title=findings.title, date=format_date(findings.held_on))
+    counted = {"voters": findings.voters, "votes": findings.votes, "date": format_date(findings.today)}
+    if findings.is_in_room:
+        return f"{text} " + _("Voters: {voters}; votes in the room, pouvoirs included: {votes}.", **counted)
+    return f"{text} " + _("Voters on {date}: {voters}; votes if all come: {votes}.", **counted)
+
+
+def build_report_chapters(findings: RelatedVotersReport) -> tuple[FindingsChapter, ...]:
+    """Build the report's chapters: voter groups, recent admissions, proxies and any weak links."""
+    weak = tuple(FindingText(text=_format_link(findings, link)) for link in findings.weak_links)
+    weak_chapter = FindingsChapter(
+        title=_("Weak links"), points=weak, rule=_("An address alone says little: many share a building.")
+    )
+    return (
+        _build_groups_chapter(findings),
+        _build_admissions_chapter(findings),
+        _build_proxies_chapter(findings),
+        *((weak_chapter,) if weak else ()),
+    )
+
+
+def _format_names(findings: RelatedVotersReport, party_ids: Iterable[int]) -> str:
+    return format_list(sorted((findings.names[party_id] for party_id in party_ids), key=sort_name))
+
+
+def _format_link(findings: RelatedVotersReport, link: SharedMemberFact, among: frozenset[int] = frozenset()) -> str:
+    text = _(
+        "{tie}: {value} ({source})",
+        tie=_(link.kind.label),
+        value=link.display_text,
+        source=_(_SOURCES.get(link.kind, _RECORDS)),
+    )
+    return text if link.party_ids == among else f"{text} – {_format_names(findings, link.party_ids)}"
+
+
+def _cite_statutes(statutes: Statutes, name: str) -> str:
+    article = statutes.articles.get(name, "")
+    return _("The statutes ({article})", article=article) if article else _("The statutes in force")
+
+
+def _build_group_point(findings: RelatedVotersReport, rank: int, weighed: VoterGroupWeight) -> FindingText:
+    ids = weighed.group.party_ids
+    counted = (
+        ngettext(
+            "{count} member ({share} of the voters)",
+            "{count} members ({share} of the voters)",
+            len(ids),
+            share=format_percent(Fraction(len(ids), findings.voters)),
+        ),
+        ngettext("{count} pouvoir in hand", "{count} pouvoirs in hand", weighed.proxies) if weighed.proxies else "",
+        ngettext(
+            "{count} vote of {votes} ({share})",
+            "{count} votes of {votes} ({share})",
+            weighed.votes,
+            votes=findings.votes,
+            share=format_percent(Fraction(weighed.votes, findings.votes or 1)),
+        ),
+    )
+    return FindingText(
+        text=_(
+            "Group {letter}: {facts}.",
+            letter=ascii_uppercase[rank % 26] + str(rank // 26 or ""),
+            facts=", ".join(filter(None, counted)),
+        ),
+        facts=(
+            _format_names(findings, ids),
+            *(_format_link(findings, link, ids) for link in weighed.group.links),
+            *((_("Without its votes the quorum would not be reached."),) if weighed.makes_quorum else ()),
+        ),
+        is_over_limit=weighed.is_over_limit,
+    )
+
+
+def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
+    points = [_build_group_point(findings, rank, group) for rank, group in enumerate(findings.groups)]
+    limit = format_percent(Fraction(findings.limits.group_percent, 100))
+    if findings.smaller_groups:
+        points.append(
+            FindingText(
+                text=ngettext(
+                    "{count} group has less than {limit} of the votes.",
+                    "{count} groups each have less than {limit} of the votes.",
+                    findings.smaller_groups,
+                    limit=limit,
+                )
+            )
+        )
+    fallback = FindingText(text=_("No voters share a company number, a group, a representative, a domain or a payer."))
+    return FindingsChapter(
+        title=_("Groups of voters"),
+        points=tuple(points) or (fallback,),
+        rule=_("Marked from {limit} of the votes. A tie takes no vote away.", limit=limit),
+    )
+
+
+def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
+    count, statutes = len(findings.newcomers), findings.statutes
+    text = ngettext(
+        "{count} voter of {voters} ({share}) was admitted in the {days} days before the assembly.",
+        "{count} voters of {voters} ({share}) were admitted in the {days} days before the assembly.",
+        count,
+        voters=findings.voters,
+        share=format_percent(Fraction(count, findings.voters or 1)),
+        days=findings.limits.days,
+    )
+    if not count:
+        text = _("No voter was admitted in the {days} days before the assembly.", days=findings.limits.days)
+    listed = ", ".join(f"{findings.names[id_]} ({format_short_date(on)})" for id_, on in findings.newcomers.items())
+    sponsors = (
+        FindingText(
+            text=_(
+                "{sponsor} is the sponsor of {count} of them.",
+                sponsor=sponsor.display_text,
+                count=len(sponsor.party_ids),
+            ),
+            facts=(_format_names(findings, sponsor.party_ids),),
+            is_over_limit=True,
+        )
+        for sponsor in findings.sponsors
+    )
+    rules = [
+        _("Marked from {limit} of the voters.", limit=format_percent(Fraction(findings.limits.newcomers_percent, 100)))
+    ]
+    if count and not findings.is_surge:
+        rules.append(_("It is not reached: nobody is named."))
+    if months := statutes.voting_seniority_months:
+        rules.append(
+            ngettext(
+                "{statutes} ask for {count} month of membership before voting.",
+                "{statutes} ask for {count} months of membership before voting.",
+                months,
+                statutes=_cite_statutes(statutes, "voting_seniority_months"),
+            )
+        )
+    else:
+        rules.append(_("No recorded rule asks for seniority before voting."))
+    if statutes.admissions_by_board:
+        by_board = _cite_statutes(statutes, "admissions_by_board")
+        rules.append(_("{statutes} have the board decide on admissions.", statutes=by_board))
+    first = FindingText(text=text, facts=(listed,) if findings.is_surge else (), is_over_limit=findings.is_surge)
+    return FindingsChapter(title=_("Recent admissions"), points=(first, *sponsors), rule=" ".join(rules))
+
+
+def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
+    statutes, threshold = findings.statutes, findings.limits.proxies
+    points = tuple(
+        FindingText(
+            text=ngettext(
+                "{name} is named by {count} pouvoir.",
+                "{name} is named by {count} pouvoirs.",
+                len(holder.givers),
+                name=findings.names[holder.party_id],
+            ),
+            facts=(
+                _format_names(findings, holder.givers),
+                *(
+                    (
+                        ngettext(
+                            "{count} of them does not count in these hands.",
+                            "{count} of them do not count in these hands.",
+                            holder.beyond,
+                        ),
+                    )
+                    * bool(holder.beyond)
+                ),
+            ),
+            is_over_limit=True,
+        )
+        for holder in findings.holders
+    )
+    if not statutes.proxies_allowed:
+        rule = _("{statutes} allow no pouvoir.", statutes=_cite_statutes(statutes, "proxies_allowed"))
+    elif statutes.max_proxies is None:
+        rule = _("No recorded rule limits the pouvoirs that one person holds.")
+    else:
+        rule = _(
+            "{statutes} limit the pouvoirs of one person to {most}: any more are not counted.",
+            statutes=_cite_statutes(statutes, "max_proxies"),
+            most=statutes.max_proxies,
+        )
+        rule += "" if statutes.president_is_capped else " " + _("This limit does not hold for who presides.")
+    fallback = ngettext("Nobody holds a pouvoir.", "Nobody holds {count} pouvoirs or more.", threshold)
+    return FindingsChapter(title=_("Pouvoirs in one hand"), points=points or (FindingText(text=fallback),), rule=rule)

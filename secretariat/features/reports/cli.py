@@ -1,0 +1,195 @@
+"""Define the command that shows, exports and freezes the annual report."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+
+if TYPE_CHECKING:
+    from secretariat.features.reports.rows import AnnualReport, ReportDetail
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``report`` command."""
+    parser = add_command(
+        commands, "report", run_report_command, _("the figures of a year, its report, its freezing"), has_json=True
+    )
+    parser.add_argument(
+        "--year", type=parse_year_argument, metavar="Y", help=_("the year of the next assembly unless told")
+    )
+    parser.add_argument("--compare", type=parse_year_argument, metavar="Y", help=_("the year before unless told"))
+    parser.add_argument("--number", type=parse_positive_int, metavar="N", help=_("this version, and not the latest"))
+    parser.add_argument("--lines", metavar="KEY", help=_("what stands behind the figure of this key"))
+    parser.add_argument("--pdf", metavar="FILE", help=_("write the report for the assembly"))
+    parser.add_argument("--portrait", metavar="FILE", help=_("write the one page for the press and the region"))
+    parser.add_argument("--xlsx", metavar="FILE", help=_("write the figures for a spreadsheet"))
+    exclusive_group = parser.add_mutually_exclusive_group()
+    exclusive_group.add_argument(
+        "--freeze", action="store_true", help=_("keep its figures and sentences as they are now")
+    )
+    exclusive_group.add_argument("--join", metavar="REFERENCE", help=_("freeze it, and join it to this assembly"))
+    exclusive_group.add_argument("--again", action="store_true", help=_("begin the next version of one that is frozen"))
+
+
+def run_report_command(context: CommandContext, arguments: Any) -> None:
+    """Print or export the annual report, after freezing it or starting a new version if requested."""
+    service = context.app.reports
+    outputs = [
+        (name, check_document_path(target, ending=ending))
+        for name, ending in (("pdf", ".pdf"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
+        if (target := getattr(arguments, name))
+    ]
+    year = arguments.year or service.reporting_year()
+    _apply_version_option(context, arguments, year)
+    detail = service.detail(year, compared_year=arguments.compare, number=arguments.number)
+    if arguments.lines and arguments.lines not in detail.lines:
+        raise NotFoundError(N_("No figure has the key “{key}”: “report” lists them."), key=arguments.lines)
+    for name, target in outputs:
+        if name == "xlsx":
+            service.write_workbook(detail.report, target, ConsoleProgress())
+        else:
+            (service.write_pdf if name == "pdf" else service.write_portrait)(detail.report, target)
+    if arguments.lines:
+        _echo_figure_lines(detail, arguments.lines, as_json=arguments.json)
+    elif arguments.json:
+        echo_json(_serialize_report(detail) | {"files": [target for _name, target in outputs]})
+    elif outputs:
+        for _name, target in outputs:
+            echo(_("“{name}” saved", name=target))
+    else:
+        _echo_figures(detail)
+
+
+def _apply_version_option(context: CommandContext, arguments: Any, year: int) -> None:
+    app = context.app
+    if arguments.number and (arguments.freeze or arguments.join or arguments.again):
+        raise UserError(N_("Only the latest version is frozen, joined or made again: leave --number out."))
+    if arguments.freeze:
+        app.reports.freeze(year, compared_year=arguments.compare)
+    elif arguments.join:
+        app.reports.attach_to_assembly(year, app.meetings.find(arguments.join), compared_year=arguments.compare)
+    elif arguments.again:
+        app.reports.start_new_version(year)
+
+
+def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
+    from secretariat.features.reports.rules import ReportCard
+    from secretariat.features.reports.rules.indicators import INDICATORS
+    from secretariat.features.reports.text import convert_figure_value, format_figure_label
+    from secretariat.features.reports.workbook_export import get_unit_symbol
+
+    report = detail.report
+    # Scripts can rely on the main keys: an unknown figure is null.
+    figures: dict[str, dict[str, Any]] = {
+        key: {
+            "card": indicator.card,
+            "label": _(indicator.label),
+            "unit": get_unit_symbol(indicator.unit, report.currency),
+            "value": None,
+            "before": None,
+            "aside": None,
+            "definition": _(indicator.definition),
+        }
+        for key, indicator in INDICATORS.items()
+        if indicator.card is ReportCard.HEAD
+    }
+    figures |= {
+        figure.key: {
+            "card": figure.indicator.card,
+            "label": format_figure_label(report, figure),
+            "unit": get_unit_symbol(figure.unit, report.currency),
+            "value": convert_figure_value(figure.value, figure.whole, figure.unit, report.currency),
+            "before": convert_figure_value(figure.before, figure.before_whole, figure.unit, report.currency),
+            "aside": figure.aside,
+            "definition": _(figure.indicator.definition),
+        }
+        for figure in report.figures
+    }
+    return {
+        "year": report.year,
+        "first_on": report.span.first_on,
+        "last_on": report.span.last_on,
+        "compared_year": report.compared_year,
+        "number": report.number,
+        "frozen_on": report.frozen_on,
+        "approved_on": report.approved_on,
+        "changed_since": detail.changed,
+        "figures": figures,
+        "sentences": {card.value: sentence.text for card, sentence in report.sentences.items()},
+    }
+
+
+def _echo_figures(detail: ReportDetail) -> None:
+    from secretariat.features.reports import text as reports_text
+    from secretariat.features.reports.rules import ReportCard
+
+    report = detail.report
+    echo(f"{reports_text.format_report_period(report)}. {reports_text.format_report_status(report)}")
+    if not report.figures:
+        echo(reports_text.format_no_figures_notice(report))
+    if detail.changed:
+        echo(reports_text.format_changed_figure_count(len(detail.changed)))
+    for card in (card for card in ReportCard if report.get_card_figures(card)):
+        echo("")
+        echo_table(
+            (
+                reports_text.format_card_title(report, card),
+                report.label,
+                report.compared_label if report.has_comparison else "",
+                "",
+                "--lines",
+            ),
+            [
+                (
+                    reports_text.format_figure_label(report, figure),
+                    reports_text.format_figure_value(report, figure),
+                    reports_text.format_compared_value(report, figure),
+                    reports_text.format_figure_change(figure),
+                    figure.key,
+                )
+                for figure in report.get_card_figures(card)
+            ],
+        )
+        if card in report.sentences and report.sentences[card].text:
+            echo(report.sentences[card].text)
+
+
+def _echo_figure_lines(detail: ReportDetail, key: str, *, as_json: bool) -> None:
+    from secretariat.features.reports.rules.indicators import get_indicator
+    from secretariat.features.reports.text import convert_figure_value, format_line_contribution
+
+    report: AnnualReport = detail.today
+    lines, unit = detail.lines[key], get_indicator(key).line_unit
+    if as_json:
+        echo_json(
+            [
+                {
+                    "label": line.label,
+                    "kind": line.lead,
+                    "id": line.lead_id,
+                    "on": line.on,
+                    **{
+                        name: convert_figure_value(getattr(line, name), None, unit, report.currency)
+                        for name in ("amount", "whole")
+                    },
+                }
+                for line in lines
+            ]
+        )
+    else:
+        rows = [
+            (line.on and format_short_date(line.on), line.label, format_line_contribution(line, unit, report.currency))
+            for line in lines
+        ]
+        echo_table((_("Date"), _("Name"), ""), rows)

@@ -1,0 +1,30 @@
+"""Define the validated commands for the annual report."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.reports.rules import LONGEST_SENTENCE, ReportCard
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveReportSentence:
+    """Set the sentence under a card of a year's draft report; an empty text means no sentence."""
+
+    year: int
+    card: ReportCard
+    text: str
+    over: str | None = None  # the sentence that the edit started from
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        if len(self.text) > LONGEST_SENTENCE:
+            check.add_error(
+                "text",
+                N_("Under a figure there is room for {most} letters: shorten this sentence."),
+                most=LONGEST_SENTENCE,
+            )
+        check.finish()

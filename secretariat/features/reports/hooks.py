@@ -1,0 +1,36 @@
+"""Register what the reports feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.reports import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.reports import models
+
+    return [models]
+
+
+@BEFORE_COMMIT.implement(FEATURE)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.reports.approval_sync import sync_report_approvals
+
+    sync_report_approvals(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.reports import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))

@@ -1,0 +1,60 @@
+"""Define the tables of report versions, their sentences and their frozen figures."""
+
+from datetime import date, datetime
+
+from sqlalchemy import BigInteger, ForeignKey, Text, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.reports.rules import ReportCard
+
+
+class ReportVersion(Record):
+    """Store a version of a year's report; it has no figures or dates until it is frozen.
+
+    ``meeting_id`` is the assembly that it was attached to or approved by, which may have been deleted since.
+    """
+
+    __tablename__ = "report"
+    __extra__ = (UniqueConstraint("year", "number"),)
+
+    year: Mapped[int]
+    number: Mapped[int]
+    names_firms: Mapped[bool] = mapped_column(default=False)
+    counts_managers: Mapped[bool] = mapped_column(default=False)
+    frozen_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    first_on: Mapped[date | None] = mapped_column(default=None)
+    last_on: Mapped[date | None] = mapped_column(default=None)
+    compared_year: Mapped[int | None] = mapped_column(default=None)
+    meeting_id: Mapped[int | None] = mapped_column(Identifier, default=None)
+    assembly_on: Mapped[date | None] = mapped_column(default=None)
+    approved_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class ReportFigure(Record):
+    """Store a frozen figure. For an individual member ``name`` is empty: the key holds the party id."""
+
+    __tablename__ = "report_figure"
+
+    report_id: Mapped[int] = mapped_column(ForeignKey("report.id"), index=True)
+    key: Mapped[str]
+    name: Mapped[str] = mapped_column(default="")
+    value: Mapped[int] = mapped_column(BigInteger)
+    whole: Mapped[int | None] = mapped_column(BigInteger, default=None)
+    aside: Mapped[int | None] = mapped_column(default=None)
+    before: Mapped[int | None] = mapped_column(BigInteger, default=None)
+    before_whole: Mapped[int | None] = mapped_column(BigInteger, default=None)
+    before_aside: Mapped[int | None] = mapped_column(default=None)
+
+
+class ReportText(Record):
+    """Store a card's sentence, either typed or as suggested when the report was frozen."""
+
+    __tablename__ = "report_text"
+    __extra__ = (UniqueConstraint("report_id", "card"),)
+
+    report_id: Mapped[int] = mapped_column(ForeignKey("report.id"))
+    card: Mapped[ReportCard] = mapped_column(EnumType(ReportCard))
+    text: Mapped[str] = mapped_column(Text)
+    is_typed: Mapped[bool] = mapped_column(default=True)

@@ -1,0 +1,97 @@
+"""Create and freeze the versions of an annual report, inside a unit of work."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import Association
+from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
+from secretariat.features.reports.queries import draft_and_frozen_reports
+from secretariat.features.reports.rules import ReportCard
+
+
+class ReportFrozenError(UserError):
+    """Raised when editing a frozen report, which only a new version can change."""
+
+
+def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
+    """Return the latest report version of a year that has begun, creating a draft if needed.
+
+    Takes a lock, so that workstations do this one at a time.
+    """
+    session = unit.session
+    session.execute(select(Association.id).with_for_update())
+    if existing := draft_and_frozen_reports.load_report_versions(session, year):
+        return existing[-1]
+    draft_and_frozen_reports.load_elapsed_span(
+        session, year, draft_and_frozen_reports.to_association_date(session, unit.now)
+    )
+    return unit.add(ReportVersion(year=year, number=1))
+
+
+def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
+    """Return a year's report version for editing. Raises ``ReportFrozenError`` if it is frozen."""
+    version = get_or_create_report_version(unit, year)
+    if version.frozen_at is not None:
+        raise ReportFrozenError(
+            N_("The report of {year} is frozen. Choose “Make the report again” to change it."), year=year
+        )
+    return version
+
+
+def load_version_texts(unit: WriteUnit, version: ReportVersion) -> dict[ReportCard, ReportText]:
+    """Load the stored sentences of a report version, by card."""
+    records = unit.session.scalars(select(ReportText).where(ReportText.report_id == version.id))
+    return {record.card: record for record in records}
+
+
+def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
+    """Add a draft after a frozen version, copying its options and hand-typed sentences."""
+    version = unit.add(
+        ReportVersion(
+            year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
+        )
+    )
+    for record in load_version_texts(unit, last).values():
+        if record.is_typed:
+            unit.add(ReportText(report_id=version.id, card=record.card, text=record.text))
+    return version
+
+
+def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool:
+    """Return whether a version was frozen before the end of its year, which is now over."""
+    if version.frozen_at is None or draft_and_frozen_reports.is_frozen_full_year(version):
+        return False
+    return (
+        draft_and_frozen_reports.find_association_year(
+            unit.session, draft_and_frozen_reports.to_association_date(unit.session, unit.now)
+        )
+        > version.year
+    )
+
+
+def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
+    """Store the current figures and sentences of a draft report and mark it as frozen."""
+    report, _lines = draft_and_frozen_reports.compute_report(
+        unit.session, unit.now, version.year, compared_year, version
+    )
+    unit.insert_rows(
+        ReportFigure,
+        [
+            {**asdict(figure), "report_id": version.id, "name": "" if figure.key in report.persons else figure.name}
+            for figure in report.figures
+        ],
+    )
+    unit.session.add_all(
+        ReportText(report_id=version.id, card=card, text=sentence.text, is_typed=False)
+        for card, sentence in report.sentences.items()
+        if not sentence.is_typed
+    )
+    version.frozen_at, version.compared_year = unit.now, report.compared_year
+    version.first_on, version.last_on = report.span
+    unit.session.flush()

@@ -1,0 +1,136 @@
+"""Provide the context and helpers that derive each figure from its rows, so that both agree."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date, datetime
+from decimal import Decimal
+from functools import cached_property
+from typing import Any, NamedTuple, TypeVar
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import departement_name
+from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
+from secretariat.features.association.queries import load_association
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.rules import PartyKind, is_sole_trader
+from secretariat.features.reports.queries.attendance_and_membership_sql import load_membership_periods, members_on
+from secretariat.features.reports.rows import FigureSourceLine
+from secretariat.features.reports.rows.attendance_and_membership import MembershipSpan
+from secretariat.features.reports.rules import SourceLineKind
+
+T = TypeVar("T")
+K = TypeVar("K")
+OUTSIDE, UNKNOWN, GUESTS = "outside", "unknown", "guests"
+
+
+class CountedFigure(NamedTuple):
+    """Hold a figure for one period, with the rows that it was computed from."""
+
+    key: str
+    value: int
+    lines: tuple[FigureSourceLine, ...]
+    name: str = ""
+    whole: int | None = None
+    aside: int | None = None
+
+
+def build_count_figure(key: str, lines: Iterable[FigureSourceLine], **more: Any) -> CountedFigure:
+    """Build a figure whose value is the number of lines."""
+    rows = tuple(lines)
+    return CountedFigure(key, len(rows), rows, **more)
+
+
+def build_sum_figure(key: str, lines: Iterable[FigureSourceLine], **more: Any) -> CountedFigure:
+    """Build a figure that sums the lines' amounts, and their denominators if they have any."""
+    rows = tuple(lines)
+    wholes = [line.whole for line in rows if line.whole is not None]
+    return CountedFigure(key, sum(line.amount or 0 for line in rows), rows, **{"whole": sum(wholes) or None, **more})
+
+
+def group_by_key(items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
+    """Group items into lists by key, preserving their order."""
+    groups: dict[K, list[T]] = defaultdict(list)
+    for item in items:
+        groups[key(item)].append(item)
+    return dict(groups)
+
+
+def sort_by_amount(lines: Iterable[FigureSourceLine]) -> list[FigureSourceLine]:
+    """Sort lines by descending amount; ties keep their order."""
+    return sorted(lines, key=lambda line: -(line.amount or 0))
+
+
+def to_hundredths(amount: Decimal) -> int:
+    return int(amount * 100)
+
+
+class ReportContext:
+    """Cache the data shared by all periods of one report."""
+
+    def __init__(self, session: Session, now: datetime, *, counts_managers: bool = False) -> None:
+        self.session, self.now, self.counts_managers = session, now, counts_managers
+        self.territory: Sequence[str] = load_association(session).departements
+        self.coverage = load_member_coverage(session, now)
+
+    @cached_property
+    def membership_periods(self) -> tuple[MembershipSpan, ...]:
+        """Return all membership periods, sorted by member name."""
+        periods = load_membership_periods(self.session)
+        return tuple(sorted(periods, key=lambda period: self.parties[period.party_id].sort_key))
+
+    @cached_property
+    def parties(self) -> dict[int, Any]:
+        """Return each party's name, sort key, kind, legal form and département, by id."""
+        party = Party.__table__.c
+        query = select(party.id, party.name, party.sort_key, party.kind, party.legal_form, party.departement)
+        return {row.id: row for row in self.session.execute(query)}
+
+    def is_person(self, party_id: int) -> bool:
+        """Return whether a party is a person or a sole trader."""
+        party = self.parties[party_id]
+        return party.kind is PartyKind.PERSON or is_sole_trader(party.legal_form)
+
+    def knows_movements(self, span: AccountingPeriod) -> bool:
+        """Return whether all arrivals and departures are known for the year that begins with ``span``."""
+        return self.coverage.covers(*AccountingPeriod.from_months(span.first_on, 12))
+
+    def knows_members(self, span: AccountingPeriod) -> bool:
+        """Return whether the members of the last day of ``span`` are known."""
+        if self.coverage.entered_on <= span.last_on or self.knows_movements(span):
+            return True
+        # A year ends with the members that the next one starts with.
+        is_whole_year = span == AccountingPeriod.from_months(span.first_on, 12)
+        return is_whole_year and self.knows_movements(AccountingPeriod.from_months(span.last_on + DAY, 12))
+
+    def members(self, span: AccountingPeriod) -> dict[int, MembershipSpan]:
+        """Return the members of the last day of ``span`` by party id; none if they are unknown."""
+        return self.members_on(span.last_on) if self.knows_members(span) else {}
+
+    def members_on(self, day: date) -> dict[int, MembershipSpan]:
+        """Return the members of a day by party id; one without a joining date counts from the day of entry."""
+        return members_on(
+            (period for period in self.membership_periods if period.joined_on or period.first_state_on <= day), day
+        )
+
+    def build_member_line(self, party_id: int, **more: Any) -> FigureSourceLine:
+        """Build a drill-down line that links to a member."""
+        return FigureSourceLine(self.parties[party_id].name, SourceLineKind.MEMBER, party_id, **more)
+
+    def get_member_area(self, party_id: int | None) -> str:
+        """Return a member's département or province code, ``OUTSIDE`` or ``UNKNOWN``; None is ``GUESTS``."""
+        if party_id is None:
+            return GUESTS
+        code: str = self.parties[party_id].departement
+        return UNKNOWN if not code else OUTSIDE if self.territory and code not in self.territory else code
+
+
+def area_name(area: str) -> str:
+    """Return the display name of an area code: « Haute-Loire », « Hors territoire »."""
+    names = {OUTSIDE: _("Outside the territory"), UNKNOWN: _("Place not given"), GUESTS: _("Guests, not members")}
+    return names.get(area) or departement_name(area)

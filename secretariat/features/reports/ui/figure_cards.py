@@ -1,0 +1,274 @@
+"""Show the annual report as headline tiles and cards, in one or two columns."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.routes import EventsRoute, WriteToMembersRoute
+from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
+from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FACT_CARDS, FigureUnit, ReportCard
+from secretariat.features.reports.rules.indicators import INDICATORS
+from secretariat.features.reports.ui.bar_charts import (
+    FigureBarChart,
+    FigureChartRow,
+    FigureValueList,
+    StackedFigureBar,
+    YearsLegend,
+)
+from secretariat.features.reports.ui.commentary_editor import ReportSentenceBox
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import button, column, label, row, set_layout_spacing, set_shown
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+
+ALL_FIGURES_PREFIX = "all:"
+"""Prefix that, followed by a card, forms the key of the list of all its figures."""
+_MAX_LINES = {ReportCard.FIRMS: 4}
+_DEFAULT_MAX_LINES = 12
+_TWO_COLUMNS = 820
+_INITIAL_CARDS = (ReportCard.KINDS, ReportCard.AREAS, ReportCard.FIRMS, ReportCard.COMERS)
+_NEVER_CAME_KEY = "comers:0"
+
+
+def describe_figure(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Describe a figure in one line: « Webinaires : 1 918, 15 événements, 1 400 en 2025, + 37 % »."""
+    parts = (
+        reports_text.format_figure_value(report, figure),
+        reports_text.format_figure_basis(report, figure),
+        reports_text.format_compared_value_with_year(report, figure),
+        reports_text.format_figure_change(figure).strip("="),
+    )
+    return _(
+        "{name}: {figures}",
+        name=reports_text.format_figure_label(report, figure),
+        figures=", ".join(filter(None, parts)),
+    )
+
+
+class FigureTile(QPushButton):
+    """Show a headline figure with its value in the comparison year."""
+
+    def __init__(self, key: str) -> None:
+        super().__init__()
+        self.key = key
+        self.setProperty("kind", "card")
+        self.setCheckable(True)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.title = ElidedLabel(_(INDICATORS[key].label), "small")
+        self.figure, self.before = ElidedLabel("…", "fig"), ElidedLabel("", "small")
+        self.setAccessibleName(self.title.whole_text())
+        self.setLayout(column(self.title, self.figure, self.before, spacing=1, margins=(12, 10, 4, 10)))
+        for child in (self.title, self.figure, self.before):
+            child.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+
+    def show_figure(self, report: AnnualReport, figure: IndicatorFigure) -> None:
+        """Show the figure's value with its comparison or, failing that, the basis of a rate."""
+        self.figure.setText(reports_text.format_headline_value(report, figure))
+        basis = reports_text.format_figure_basis(report, figure) if figure.unit is FigureUnit.RATE else ""
+        self.before.setText(reports_text.format_compared_value_with_year(report, figure) or basis)
+        self.setAccessibleName(describe_figure(report, figure))
+        self.setToolTip(self.accessibleName())
+
+    def show_unknown(self) -> None:
+        """Show "No data" in place of the figure."""
+        self.figure.setText(NOTHING)
+        self.before.setText(_("No data"))
+        self.setAccessibleName(_("{name}: {figures}", name=self.title.whole_text(), figures=_("No data")))
+        self.setToolTip(self.accessibleName())
+
+    def sizeHint(self) -> QSize:
+        layout = self.layout()
+        return layout.sizeHint() if layout is not None else super().sizeHint()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the tile on Enter."""
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.click()
+        else:
+            super().keyPressEvent(event)
+
+
+class ReportFigureCard(Panel):
+    """Show a card's title, figures and sentence; its top-right link emits ``link_requested``."""
+
+    link_requested = Signal()
+
+    def __init__(self, context: UiContext, card: ReportCard, parent: QWidget) -> None:
+        super().__init__("card", margins=(10, 10, 10, 8), spacing=4, parent=parent)
+        self.card = card
+        self.title, self.hint = ElidedLabel(_(card.label), "sub"), label("", "small")
+        self.title.setMinimumHeight(26)
+        self.legend = YearsLegend()
+        icon = "mail" if card is ReportCard.COMERS else ""
+        self.link = button("", "link", icon=icon, compact=True, on=self.link_requested.emit)
+        self.lines = (
+            StackedFigureBar()
+            if card is ReportCard.COMERS
+            else FigureValueList()
+            if card in FACT_CARDS
+            else FigureBarChart()
+        )
+        self.sentence = ReportSentenceBox(context, card)
+        head = row((self.title, 1), self.hint, self.legend, self.link, spacing=12, margins=(6, 0, 6, 0))
+        self.add(head, self.lines, None, self.sentence)
+        for widget in (self.legend, self.link, self.sentence):
+            widget.hide()
+
+    def show_figures(self, detail: ReportDetail) -> None:
+        """Fill the card's title, chart, link, legend and commentary from the report."""
+        report, card = detail.report, self.card
+        figures, max_lines = report.get_card_figures(card), _MAX_LINES.get(card, _DEFAULT_MAX_LINES)
+        chart_lines = tuple(
+            map(
+                partial(_build_chart_line, report),
+                figures[:max_lines],
+                reports_text.format_secondary_values(card, figures),
+            )
+        )
+        self.title.setText(reports_text.format_card_title(report, card))
+        self.lines.set_lines(self.title.whole_text(), chart_lines)
+        link = _("See all {count}", count=len(figures)) if len(figures) > max_lines else ""
+        if card is ReportCard.COMERS and (never := len(detail.lines.get(_NEVER_CAME_KEY, ()))):
+            link = ngettext("Write to that member", "Write to those {count}", never)
+        self.link.setText(link)
+        self.link.setVisible(bool(link))
+        has_legend = card is ReportCard.KINDS and not link and any(figure.before is not None for figure in figures)
+        self.legend.set_years(report.label, report.compared_label)
+        self.legend.setVisible(has_legend)
+        aside = "" if has_legend or link else reports_text.format_secondary_title(card)
+        self.hint.setText(aside and _("in grey: {what}", what=aside))
+        self.hint.setVisible(bool(aside))
+        self.sentence.show_sentence(report)
+
+
+def _build_chart_line(report: AnnualReport, figure: IndicatorFigure, aside: str) -> FigureChartRow:
+    is_fact = figure.indicator.card in FACT_CARDS
+    return FigureChartRow(
+        key=figure.key,
+        label=reports_text.format_figure_label(report, figure),
+        aside="" if is_fact else aside,
+        value=figure.value,
+        before=figure.before,
+        figure=reports_text.format_figure_value(report, figure),
+        description=describe_figure(report, figure),
+        beside=reports_text.format_compared_value_with_year(report, figure)
+        if is_fact
+        else reports_text.format_figure_change(figure),
+    )
+
+
+class ReportCardGrid(QWidget):
+    """Lay out all cards; ``opened`` and ``reached`` carry the key of a clicked or arrowed-to figure."""
+
+    opened = Signal(str)
+    reached = Signal(str)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context = context
+        self._detail: ReportDetail | None = None
+        self._layout_state: tuple[object, ...] = ()
+        self.tiles = {
+            key: FigureTile(key) for key, indicator in INDICATORS.items() if indicator.card is ReportCard.HEAD
+        }
+        self._top, self._grid = QGridLayout(), QGridLayout()
+        self.setLayout(column(self._top, self._grid, None, spacing=12, margins=(24, 16, 16, 16)))
+        for grid in (self._top, self._grid):
+            set_layout_spacing(grid, spacing=12)
+        for key, tile in self.tiles.items():
+            tile.setParent(self)
+            tile.clicked.connect(lambda _checked=False, key=key: self.opened.emit(key))
+        to_events = button(_("See the events"), icon="calendar", on=lambda: context.go_to(EventsRoute()))
+        self.empty = EmptyState("calendar", "", "", [to_events])
+        self._empty_card = make_centred_panel(self.empty, "card")
+        self._empty_card.setParent(self)
+        self._empty_card.hide()
+        self.cards = {card: self._build_card(card) for card in ReportCard if card in CARDS_WITH_SENTENCE}
+        self._visible_cards: list[QWidget] = [self.cards[card] for card in _INITIAL_CARDS]
+        self._lay_out()
+
+    def _build_card(self, card: ReportCard) -> ReportFigureCard:
+        widget = ReportFigureCard(self._context, card, self)
+        widget.lines.opened.connect(self.opened)
+        widget.lines.reached.connect(self.reached)
+        widget.link_requested.connect(
+            self._write_to_absent_members
+            if card is ReportCard.COMERS
+            else lambda: self.opened.emit(f"{ALL_FIGURES_PREFIX}{card}")
+        )
+        set_shown(widget, card in _INITIAL_CARDS)
+        return widget
+
+    def show_detail(self, detail: ReportDetail) -> None:
+        """Display a report, hiding the cards that have no figures."""
+        self._detail, report = detail, detail.report
+        for key, tile in self.tiles.items():
+            if figure := report.get(key):
+                tile.show_figure(report, figure)
+            else:
+                tile.show_unknown()
+        self._visible_cards = []
+        if not report.figures:
+            self.empty.set_texts(
+                reports_text.format_no_figures_notice(report), _("Choose another year with the arrow beside the title.")
+            )
+            self._visible_cards.append(self._empty_card)
+        elif not report.value("events"):
+            self.empty.set_texts(
+                _("No event recorded in {year}", year=reports_text.format_report_period_name(report)),
+                _("Those that are recorded, with who came, are counted here."),
+            )
+            self._visible_cards.append(self._empty_card)
+        for card, widget in self.cards.items():
+            if report.get_card_figures(card):
+                widget.show_figures(detail)
+                self._visible_cards.append(widget)
+        self._lay_out()
+
+    def set_chosen(self, key: str) -> None:
+        """Highlight the figure whose rows are displayed; an empty key clears the highlight."""
+        for tile in self.tiles.values():
+            tile.setChecked(tile.key == key)
+        for card in self.cards.values():
+            card.lines.set_chosen(key)
+
+    def find_containing_card(self, widget: QWidget | None) -> ReportFigureCard | None:
+        """Return the card that contains a widget, or None."""
+        return next((card for card in self.cards.values() if widget is not None and card.isAncestorOf(widget)), None)
+
+    def _write_to_absent_members(self) -> None:
+        if self._detail is not None:
+            self._context.go_to(
+                WriteToMembersRoute(tuple(line.lead_id or 0 for line in self._detail.lines[_NEVER_CAME_KEY]))
+            )
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Arrange the cards in one or two columns to suit the width."""
+        super().resizeEvent(event)
+        self._lay_out()
+
+    def _lay_out(self) -> None:
+        columns = 2 if self.width() >= _TWO_COLUMNS else 1
+        if (columns, *self._visible_cards) == self._layout_state:
+            return
+        self._layout_state = (columns, *self._visible_cards)
+        everything: list[QWidget] = [self._empty_card, *self.cards.values()]
+        tiles: list[QWidget] = [*self.tiles.values()]
+        for grid, widgets, count in ((self._top, tiles, 3 * columns), (self._grid, self._visible_cards, columns)):
+            # merely taking the layout item out would keep its outdated height
+            for widget in (*tiles, *everything):
+                grid.removeWidget(widget)
+            for index in range(max(count, grid.columnCount())):
+                grid.setColumnStretch(index, index < count)
+            for index, widget in enumerate(widgets):
+                grid.addWidget(widget, index // count, index % count)
+        for widget in everything:
+            widget.setVisible(widget in self._visible_cards)

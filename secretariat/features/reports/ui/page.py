@@ -1,0 +1,349 @@
+"""Show the annual report (« Le bilan »), in which each figure opens its underlying rows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property, partial
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import QEvent, Qt, QTimer
+from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
+
+from secretariat.application import Application
+from secretariat.core import locale_formatting
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.routes import HomeRoute, MeetingRoute, Route, YearPortraitRoute, YearReportRoute
+from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.rows import AnnualReport, ReportDetail
+from secretariat.features.reports.text.suggested_sentences import has_outdated_numbers
+from secretariat.features.reports.ui.drill_down import CHANGED, DrillDownPanel
+from secretariat.features.reports.ui.figure_cards import ReportCardGrid
+from secretariat.features.reports.ui.status_and_export_bar import ReportHeaderBar, find_assembly_to_attach
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.double_click_guard import call_unless_busy
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.save_file import write_file
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import column, divider_line, row
+from secretariat.ui.widgets.layout_containers import ScrollColumn
+
+
+class ReportPage(Page):
+    """Show a year's report. A draft follows the data; a frozen version only flags figures that differ."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "window")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.context = context
+        self.detail: ReportDetail | None = None
+        self.key = ""  # key of the figure shown in the drill-down panel
+        self._opener: QWidget | None = None
+        self._live = LiveQuery(self, context)
+        head = self.head = ReportHeaderBar()
+        self.cards = ReportCardGrid(context)
+        self._scroller, self._edge = ScrollColumn(self.cards), divider_line(vertical=True)
+        self._scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self._body = row((self._scroller, 1), self._edge, spacing=0)
+        self.setLayout(column(head, (self._body, 1), spacing=0))
+        self._edge.hide()
+        for pressed, call in (
+            (head.back, lambda: context.go_to(HomeRoute())),
+            (head.changed, lambda: self.open_drill_down(CHANGED)),
+            (head.years, lambda: self._open_menu(head.years, self.build_years_menu)),
+            (head.excel, self.write_workbook),
+            (head.more, lambda: self._open_menu(head.more, self.build_more_menu)),
+            (head.pdf, self.show_pdf),
+            (head.attach_button, self.attach_to_assembly),
+        ):
+            pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
+        head.compared.activated.connect(self._on_compared_year_chosen)
+        self.cards.opened.connect(self.open_drill_down)
+        self.cards.reached.connect(lambda key: self.open_drill_down(key) if self.key else None)
+
+    @cached_property
+    def panel(self) -> DrillDownPanel:
+        """Return the drill-down panel, building it on first use."""
+        panel = DrillDownPanel(self.context)
+        self._body.addWidget(panel)
+        panel.closed.connect(self.close_panel)
+        panel.key_requested.connect(self.open_drill_down)
+        return panel
+
+    # Page interface called by the window
+
+    def go_to(self, route: Route) -> None:
+        """Show the report of the route's year, then its portrait if the route asks for it."""
+        if isinstance(route, YearReportRoute):
+            self.show_year(route.year, meeting_id=route.meeting_id)
+            self.cards.tiles["members"].setFocus()
+            if isinstance(route, YearPortraitRoute):
+                self._live.call_when_loaded(self.show_portrait)
+
+    def activate(self) -> None:
+        """Give the focus back to the page's last focused widget, or to the members tile."""
+        if not self.isAncestorOf(QApplication.focusWidget() or self.window()):
+            (self.focusWidget() or self.cards.tiles["members"]).setFocus()
+
+    def edit_record(self) -> None:
+        """Handle F2 by editing the sentence of the focused card."""
+        if (card := self.cards.find_containing_card(self.focusWidget())) is not None:
+            card.sentence.start_editing()
+
+    def on_escape(self) -> None:
+        self.close_panel()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [self.head, self.cards, *([self.panel] if self.key else [])]
+
+    def export_rows(self) -> None:
+        """Export the rows of the drill-down panel if it is open, or else the whole report."""
+        (super().export_rows if self.key else self.write_workbook)()
+
+    def print_rows(self) -> None:
+        (super().print_rows if self.key else self.show_pdf)()
+
+    # Display
+
+    def show_year(
+        self, year: int | None, *, compared: int | None = None, number: int | None = None, meeting_id: int | None = None
+    ) -> None:
+        """Load and show a year's report, by default the year currently being reported on.
+
+        The year is resolved once, so later changes to assemblies do not switch it.
+
+        Args:
+            compared: Year to compare with.
+            number: Version of the report.
+            meeting_id: Assembly that determines the default year.
+        """
+        resolved_year = [year]
+
+        def read(app: Application) -> ReportDetail:
+            resolved_year[0] = resolved_year[0] or app.reports.reporting_year(meeting_id)
+            return app.reports.detail(resolved_year[0], compared_year=compared, number=number)
+
+        self._live.set_query(read, self._show, on_refused=partial(self._on_load_failed, year, number))
+
+    def _on_load_failed(self, year: int | None, number: int | None, error: UserError) -> None:
+        if number is None:
+            self.context.notify(str(error), kind="refused")
+        else:  # the creation of that version was undone
+            self.show_year(year)
+
+    def _show(self, detail: ReportDetail) -> None:
+        if self.detail is not None and self.detail.report.year != detail.report.year:
+            self._scroller.verticalScrollBar().setValue(0)
+        self.detail = detail
+        self.head.show_detail(detail)
+        self.cards.show_detail(detail)
+        if self.key and not self.panel.show_key(detail, self.key):
+            self.close_panel()
+
+    def _on_compared_year_chosen(self) -> None:
+        if self.detail is not None:
+            self.show_year(self.detail.report.year, compared=self.head.compared.value())
+
+    def open_drill_down(self, key: str) -> None:
+        """Show a figure's underlying rows; move the focus there only if they were already shown."""
+        focus = QApplication.focusWidget()
+        if self.detail is not None and self.panel.show_key(self.detail, key):
+            if focus is not None and self.isAncestorOf(focus) and not self.panel.isAncestorOf(focus):
+                self._opener = focus
+            if key == self.key and self.panel.table is not None:
+                self.panel.table.setFocus()
+            self._set_key(key)
+        self.cards.set_chosen(self.key)
+
+    def close_panel(self) -> None:
+        """Close the drill-down panel and return the focus to the figure."""
+        if self.key:
+            if self.panel.isAncestorOf(QApplication.focusWidget() or self) and self._opener is not None:
+                self._opener.setFocus()
+            self._set_key("")
+            self.cards.set_chosen("")
+
+    def _set_key(self, key: str) -> None:
+        is_toggled, self.key = bool(key) != bool(self.key), key
+        self.panel.setVisible(bool(key))
+        self._edge.setVisible(bool(key))
+        if is_toggled:  # the cards are rearranged in a narrow window
+            QTimer.singleShot(0, self, self._scroll_to_opener)
+
+    def _scroll_to_opener(self) -> None:
+        QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+        if self._opener is not None and self.cards.isAncestorOf(self._opener):
+            self._scroller.ensureWidgetVisible(self._opener)
+
+    # Menus
+
+    def _open_menu(self, anchor: QPushButton, build_menu: Callable[[ReportDetail], QMenu]) -> None:
+        if self.detail is not None:
+            menu = build_menu(self.detail)
+            menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+            menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
+
+    def build_years_menu(self, detail: ReportDetail) -> QMenu:
+        """Build the menu of report years and of this year's versions."""
+        menu, report = PlainMenu(self), detail.report
+        for year, name in detail.years:
+            _add_checkable_action(menu, name, year == report.year, partial(self.show_year, year))
+        menu.addSeparator()
+        for number, frozen_on in detail.versions if len(detail.versions) > 1 else ():
+            text = _("Version {number}, a draft", number=number)
+            if frozen_on is not None:
+                text = _(
+                    "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
+                )
+            _add_checkable_action(
+                menu, text, number == report.number, partial(self.show_year, report.year, number=number)
+            )
+        return menu
+
+    def show_member_pages(self, year: int) -> None:
+        """Preview every member's « Votre année avec nous » page, in envelope order."""
+        service, title = self.context.opened.member_years, _("Your year with us")
+        preview_print(
+            self.context,
+            self,
+            lambda target, progress: service.print_pages(target, year, progress=progress),
+            title=title,
+            file_name=f"{title} {year}.pdf",
+            progress_title=_("One page for each member"),
+        )
+
+    def build_more_menu(self, detail: ReportDetail) -> QMenu:
+        """Build the menu of other documents, report options, freezing and new versions."""
+        menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
+        year, is_draft = report.year, report.frozen_on is None
+        menu.addAction(_("One-page portrait, for the press and the region"), self.show_portrait)
+        menu.addAction(_("One page for each member"), lambda: self.show_member_pages(year))
+        menu.addSeparator()
+        for name, text in (
+            ("names_firms", _("Name in the PDF the firms that come most")),
+            ("counts_managers", _("Count one job for a member without employees")),
+        ):
+            is_on: bool = getattr(report, name)
+            change = partial(service.set_options, year, **{name: not is_on})
+            _add_checkable_action(menu, text, is_on, partial(self._run, change)).setEnabled(is_draft)
+        menu.addSeparator()
+        if (meeting_id := report.meeting_id) is not None:
+            menu.addAction(_("See the assembly"), lambda: self.context.go_to(MeetingRoute(meeting_id)))
+        if is_draft:
+            menu.addAction(_("Freeze the figures"), self.freeze)
+        elif detail.is_latest:
+            menu.addAction(
+                _("Make the report again"), lambda: self._run(partial(service.start_new_version, year), year)
+            )
+        return menu
+
+    # Actions
+
+    def _run(self, call: Callable[[], object], reload_year: int | None = None) -> None:
+        act(
+            self.context,
+            lambda _progress: call(),
+            owner=self,
+            on_done=lambda _done: self.show_year(reload_year) if reload_year else None,
+        )
+
+    def _confirm_freeze(self, report: AnnualReport, verb: str) -> bool:
+        """Ask for confirmation if the year is not over or a sentence quotes outdated figures."""
+        outdated = [sentence.text for card, sentence in report.sentences.items() if has_outdated_numbers(report, card)]
+        if outdated and not self.context.ask(
+            self, _("The figures have changed since this was written"), "\n".join(outdated), verb=verb, is_final=False
+        ):
+            return False
+        if report.is_whole or report.frozen_on is not None:
+            return True
+        text = _(
+            "Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",
+            day=locale_formatting.format_date(report.span.last_on),
+        )
+        return self.context.ask(self, _("{year} is not over", year=report.label), text, verb=verb, is_final=False)
+
+    def freeze(self) -> None:
+        """Freeze the report's figures and sentences, after confirmation if needed."""
+        if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the figures")):
+            self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
+
+    def attach_to_assembly(self) -> None:
+        """Freeze the report and add its PDF to the documents of the general assembly."""
+        if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:
+            return
+        report, context = self.detail.report, self.context
+        if assembly.other_file and not context.ask(
+            self,
+            _("Replace “{name}”?", name=assembly.other_file),
+            _("That file is the activity report of this assembly for now."),
+            verb=_("Replace"),
+            is_final=False,
+        ):
+            return
+        if self._confirm_freeze(report, _("Freeze and join")):
+            service = context.opened.reports
+            self._run(partial(service.attach_to_assembly, report.year, assembly.id, compared_year=report.compared_year))
+
+    def _with_reloaded_report(self, call: Callable[[AnnualReport], object]) -> None:
+        """Pass a reloaded report to ``call``, so that it includes a sentence that was just typed."""
+        if self.detail is not None:
+            report, service = self.detail.report, self.context.opened.reports
+            read = partial(service.report, report.year, compared_year=report.compared_year, number=report.number)
+            act(self.context, lambda _progress: read(), on_done=call, owner=self)
+
+    def _preview(self, write: Callable[[AnnualReport, Path], object], name: str, report: AnnualReport) -> None:
+        name = name or reports_text.format_report_file_name(report)
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: write(report, target),
+            title=name.removesuffix(".pdf"),
+            file_name=name,
+            progress_title=_("Writing the report"),
+        )
+
+    def show_pdf(self) -> None:
+        """Open the print preview of the full report."""
+        self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_pdf, ""))
+
+    def show_portrait(self) -> None:
+        """Open the print preview of the one-page summary for the press and the region."""
+        if self.detail is not None:
+            name = _("The network in {year}", year=self.detail.report.label) + ".pdf"
+            self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_portrait, name))
+
+    def write_workbook(self) -> None:
+        """Ask for a file, then export one worksheet per card and one with all participations."""
+        if self.detail is None:
+            return
+        context, name = self.context, reports_text.format_report_file_name(self.detail.report, ".xlsx")
+        target = context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])
+
+        def write(report: AnnualReport, file: Path, progress: Progress) -> None:
+            context.opened.reports.write_workbook(report, file, progress)
+
+        if target is not None:
+            self._with_reloaded_report(
+                lambda report: write_file(
+                    context,
+                    target,
+                    partial(write, report, target),
+                    title=_("Writing the report"),
+                    owner=self,
+                    format_message=lambda _nothing: _("“{name}” saved", name=target.name),
+                )
+            )
+
+
+def _add_checkable_action(menu: QMenu, text: str, is_on: bool, call: Callable[[], object]) -> Any:
+    action = menu.addAction(text)
+    action.setCheckable(True)
+    action.setChecked(is_on)
+    action.triggered.connect(lambda _checked=False: call())
+    return action

@@ -1,0 +1,102 @@
+"""Export an annual report as worksheets with typed numbers and dates."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
+from secretariat.features.reports.rows.attendance_and_membership import EventParticipation
+from secretariat.features.reports.rules import (
+    SHARE_CARDS,
+    FigureUnit,
+    ReportCard,
+    compute_per_mille_shares,
+    compute_percent_change,
+)
+from secretariat.formats.table_writer import Value, WorksheetData
+
+
+def build_report_worksheets(
+    report: AnnualReport, participations: Sequence[EventParticipation], members: Mapping[int | None, tuple[str, str]]
+) -> list[WorksheetData]:
+    """Build a worksheet per card, then one of participations and one of sentences.
+
+    ``members`` maps each ``member_id`` to its (name, area).
+    """
+    headers = (
+        _("Day"),
+        _("Event"),
+        _("Kind"),
+        _("Person"),
+        _("Organisation"),
+        _("Member"),
+        _("Province") if report.has_provinces else _("Département"),
+    )
+    rows = [
+        (
+            entry.event.held_on,
+            entry.event.title,
+            entry.event.kind_name,
+            entry.name,
+            entry.organisation_name,
+            *members[entry.member_id],
+        )
+        for entry in participations
+    ]
+    cards = [_build_card_worksheet(report, card) for card in ReportCard if report.get_card_figures(card)]
+    return [*cards, WorksheetData(_("Raw data"), headers, rows), _build_sentences_worksheet(report)]
+
+
+def get_unit_symbol(unit: FigureUnit, currency: str) -> str:
+    """Return « h », « % » or the currency for a unit; empty for a plain count."""
+    return {FigureUnit.MINUTES: "h", FigureUnit.RATE: "%", FigureUnit.MONEY: currency}.get(unit, "")
+
+
+def _build_card_worksheet(report: AnnualReport, card: ReportCard) -> WorksheetData:
+    figures, secondary_title = report.get_card_figures(card), reports_text.format_secondary_title(card).capitalize()
+    secondary_values: list[Value] = [figure.aside for figure in figures]
+    if card in SHARE_CARDS:
+        secondary_title, secondary_values = (
+            f"{secondary_title} (%)",
+            [Decimal(per_mille) / 10 for per_mille in compute_per_mille_shares([figure.value for figure in figures])],
+        )
+    headers = ["", report.label, report.compared_label, _("Change (%)"), _("Unit"), secondary_title, _("Definition")]
+    rows = [
+        [*_build_cells(report, figure), secondary, _(figure.indicator.definition)]
+        for figure, secondary in zip(figures, secondary_values, strict=True)
+    ]
+    headers[0] = reports_text.format_card_title(report, card)
+    used = [
+        index for index in range(len(headers)) if headers[index] and any(row[index] not in (None, "") for row in rows)
+    ]
+    return WorksheetData(
+        headers[0], [headers[index] for index in used], [[row[index] for index in used] for row in rows]
+    )
+
+
+def _build_cells(report: AnnualReport, figure: IndicatorFigure) -> list[Value]:
+    unit, currency = figure.unit, report.currency
+    return [
+        reports_text.format_figure_label(report, figure),
+        reports_text.convert_figure_value(figure.value, figure.whole, unit, currency),
+        reports_text.convert_figure_value(figure.before, figure.before_whole, unit, currency),
+        None if unit in (FigureUnit.RATE, FigureUnit.BALANCE) else compute_percent_change(figure.value, figure.before),
+        get_unit_symbol(unit, currency),
+    ]
+
+
+def _build_sentences_worksheet(report: AnnualReport) -> WorksheetData:
+    rows = [(reports_text.format_report_period(report), reports_text.format_report_status(report))]
+    if not report.figures:
+        rows.append((_(ReportCard.HEAD.label), reports_text.format_no_figures_notice(report)))
+    if report.frozen_on is not None:
+        rows.append((_("Raw data"), _("As they are known today: a correction made since the freezing shows there.")))
+    rows += [
+        (reports_text.format_card_title(report, card), sentence.text)
+        for card, sentence in report.sentences.items()
+        if sentence.text
+    ]
+    return WorksheetData(_("Sentences"), (_("Subject"), _("Text")), rows)

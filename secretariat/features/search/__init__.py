@@ -1,0 +1,8 @@
+"""Provide the global full-text search of the database (« Rechercher partout », decision 051)."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "committees", "dashboard", "dues", "events", "mail", "meetings", "members", "tasks"),
+)

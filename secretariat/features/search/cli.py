@@ -1,0 +1,65 @@
+"""Define the ``search`` command, the equivalent of « Rechercher partout »."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, parse_positive_int
+from secretariat.cli.console import echo, echo_json
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.search.rules import MatchQuality, SearchGroup
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``search`` command."""
+    parser = add_command(commands, "search", search, _("find a name, a number or a word anywhere"), has_json=True)
+    parser.add_argument("words", nargs="+", metavar=_("WORD"))
+    groups = [group.value for group in SearchGroup if group is not SearchGroup.ACTIONS]
+    parser.add_argument("--in", dest="group", choices=groups, help=_("only this group"))
+    parser.add_argument("--most", type=parse_positive_int, default=5, metavar="N", help=_("answers of each group (5)"))
+
+
+def search(context: CommandContext, arguments: Any) -> None:
+    """Search the whole database and print the results by group. An empty result is not an error."""
+    text = " ".join(arguments.words)
+    if not text.strip():
+        raise UserError(N_("Give a name, a number or a word to look for."))
+    results = context.app.search.find(
+        text, group=arguments.group and SearchGroup(arguments.group), limit=arguments.most
+    )
+    if arguments.json:
+        answers = [
+            {
+                "group": answer.group,
+                "title": answer.entry.title,
+                "sentence": answer.sentence,
+                "detail": answer.detail.text,
+                "date": answer.entry.day,
+                "source": answer.entry.source.title,
+                "phone": answer.matched_phone[0],
+                "email": answer.entry.email,
+                "is_synonym": answer.quality is MatchQuality.NEAR,
+            }
+            for answer in results.results
+        ]
+        counts = {section.group.value: section.count for section in results.sections}
+        echo_json({"question": text, "instead": results.corrected_text or None, "counts": counts, "answers": answers})
+        return
+    if not results.sections:
+        echo(_("Nothing found for “{text}”.", text=text))
+    elif results.corrected_text:
+        echo(_("No “{typed}”. Here is “{other}”.", typed=text, other=results.corrected_text))
+    for section in results.sections:
+        heading, shown_count = _(section.group.label), len(section.results)
+        is_complete = shown_count == section.count
+        echo(
+            heading
+            if is_complete
+            else _("{group} · {shown} of {total}", group=heading, shown=shown_count, total=section.count)
+        )
+        for answer in section.results:
+            day = answer.entry.day if answer.group is not SearchGroup.OCCASIONS else None
+            echo(f"  {answer.line.text}")
+            echo("    " + " · ".join(filter(None, (answer.detail.text, format_short_date(day) if day else ""))))

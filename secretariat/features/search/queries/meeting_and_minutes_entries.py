@@ -1,0 +1,192 @@
+"""Load search entries for meetings, decisions and each paragraph of the minutes."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import date, datetime
+from typing import NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_long_date
+from secretariat.core.routes import CommitteeRoute, CommitteesRoute, MeetingRoute, MeetingStep
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import JOINABLE_KINDS
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_rendered_minutes
+from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.members.models import Party
+from secretariat.features.projects.models import Examination
+from secretariat.features.search.queries.member_and_guest_entries import join_details
+from secretariat.features.search.rows import SearchEntry, SearchEntrySource
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.rules.excerpts import iter_plain_paragraphs
+
+_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+_NUMBERED = re.compile(r"(\d+)\. ")
+
+
+class SearchedMeeting(NamedTuple):
+    """Hold the meeting data shared by its search entries.
+
+    ``has_generated_minutes`` is true while the minutes are still generated from the recorded facts.
+    """
+
+    id: int
+    day: date
+    reference: str
+    source: SearchEntrySource
+    has_generated_minutes: bool
+
+
+def load_searched_meetings(session: Session) -> dict[int, SearchedMeeting]:
+    """Load a summary of every meeting by id, newest first."""
+    query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.reference, Meeting.state, Meeting.minutes_state)
+    return {
+        id_: SearchedMeeting(
+            id_,
+            day,
+            reference,
+            SearchEntrySource(title, join_details(format_long_date(day), reference), minutes),
+            minutes not in LOCKED_MINUTES and (state in HELD_MEETING_STATES or state is MeetingState.OPEN),
+        )
+        for id_, title, day, reference, state, minutes in session.execute(query.order_by(Meeting.held_on.desc()))
+    }
+
+
+def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for each meeting, with its venue and agenda, and for each committee."""
+    agendas: defaultdict[int, list[str]] = defaultdict(list)
+    items = select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title, MeetingAgendaItem.details).order_by(
+        MeetingAgendaItem.position
+    )
+    for meeting_id, *texts in session.execute(items):
+        agendas[meeting_id] += filter(None, texts)
+    meetings_by_id = load_searched_meetings(session)
+    for id_, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
+        meeting = meetings_by_id[id_]
+        minutes_label = _("Minutes") if meeting.source.minutes is not MinutesState.NONE else ""
+        yield SearchEntry(
+            SearchGroup.OCCASIONS,
+            MeetingRoute(id_),
+            meeting.source,
+            meeting.source.title,
+            "\n".join(agendas[id_]),
+            join_details(meeting.source.subtitle, room),
+            meeting.day,
+            codes=(meeting.reference,),
+            facts=f"{room} {city}",
+            about=join_details(_("Meeting"), minutes_label),
+        )
+    for id_, name, kind in session.execute(select(Committee.id, Committee.name, Committee.kind)):
+        route, category = (
+            (CommitteeRoute(body_id=id_), _(kind.label))
+            if kind in JOINABLE_KINDS
+            else (CommitteesRoute(), _("Bodies and mandates"))
+        )
+        yield SearchEntry(
+            SearchGroup.OCCASIONS, route, SearchEntrySource(name, category), name, detail=category, about=category
+        )
+
+
+def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield search entries for decisions and resolutions; voted resolutions are grouped with decisions."""
+    meetings_by_id = load_searched_meetings(session)
+    query = (
+        select(MeetingDecision, Party.name)
+        .outerjoin(Party, Party.id == MeetingDecision.person_id)
+        .order_by(MeetingDecision.id)
+    )
+    for decision, person in session.execute(query):
+        meeting = meetings_by_id[decision.meeting_id]
+        detail = join_details(person or decision.responsible, _(decision.state.label).lower())
+        yield SearchEntry(
+            SearchGroup.DECISIONS,
+            MeetingRoute(meeting.id, MeetingStep.DECISIONS, decision.id),
+            meeting.source,
+            text=f"{decision.text}\n{decision.outcome}".strip(),
+            detail=detail,
+            day=meeting.day,
+            codes=(decision.reference,),
+            facts=detail,
+            about=join_details(meeting.source.title, _("Decisions")),
+            heading=join_details(decision.reference, detail),
+            state=_(decision.state.label),
+        )
+    examinations = select(Examination.resolution_id, Examination.text, Examination.opinion)
+    opinions = {(id_, text): opinion for id_, text, opinion in session.execute(examinations)}
+    votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
+    for id_, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
+        meeting = meetings_by_id[meeting_id]
+        # An adopted resolution may reject a project, so show the opinion instead.
+        outcome = (state is ResolutionState.ADOPTED and opinions.get((id_, text))) or state
+        yield SearchEntry(
+            SearchGroup.DECISIONS if state in _VOTED else SearchGroup.MINUTES,
+            MeetingRoute(meeting.id, MeetingStep.MINUTES),
+            meeting.source,
+            title,
+            text,
+            join_details(_(outcome.label), meeting.source.title),
+            meeting.day,
+            about=join_details(meeting.source.title, _("Resolution"), _(state.label)),
+            state=_(state.label),
+        )
+
+
+def _needs_generating(meeting: SearchedMeeting, body: str) -> bool:
+    return has_references(body) or (meeting.has_generated_minutes and not body.strip())
+
+
+def iter_stored_minutes_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry per paragraph of the minutes stored as plain text, including all signed ones."""
+    meetings_by_id = load_searched_meetings(session)
+    for meeting_id, body in session.execute(
+        select(MeetingMinutes.meeting_id, MeetingMinutes.body).order_by(MeetingMinutes.id.desc())
+    ):
+        if not _needs_generating(meetings_by_id[meeting_id], body):
+            yield from _iter_paragraph_entries(meetings_by_id[meeting_id], body)
+
+
+def iter_generated_minutes_entries(session: Session, now: datetime, today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry per paragraph of draft minutes, whose generated sentences are in no table."""
+    unsigned = select(MeetingMinutes.meeting_id, MeetingMinutes.body).join(
+        Meeting, Meeting.id == MeetingMinutes.meeting_id
+    )
+    bodies = dict(session.execute(unsigned.where(Meeting.minutes_state.not_in(LOCKED_MINUTES))).all())
+    for meeting in load_searched_meetings(session).values():
+        if _needs_generating(meeting, bodies.get(meeting.id, "")):
+            yield from _iter_paragraph_entries(
+                meeting, load_rendered_minutes(session, session.get_one(Meeting, meeting.id), now=now, today=today)
+            )
+
+
+def _iter_paragraph_entries(meeting: SearchedMeeting, body: str) -> Iterator[SearchEntry]:
+    route, title, category = MeetingRoute(meeting.id, MeetingStep.MINUTES), meeting.source.title, _("Minutes")
+    padded = [("", ""), *iter_plain_paragraphs(body), ("", "")]
+    details = {
+        heading: join_details(
+            title, _("item {number}", number=match[1]) if (match := _NUMBERED.match(heading)) else heading
+        )
+        for heading in dict(padded)
+    }
+    for before, (heading, text), after in zip(padded, padded[1:], padded[2:], strict=False):
+        yield SearchEntry(
+            SearchGroup.MINUTES,
+            route,
+            meeting.source,
+            text=text,
+            detail=details[heading],
+            day=meeting.day,
+            about=f"{category} {title} {heading}",
+            heading=heading,
+            before=before[1] if before[0] == heading else "",
+            after=after[1] if after[0] == heading else "",
+        )

@@ -1,0 +1,189 @@
+"""Load search entries for members, their contacts and event guests."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import date, datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.routes import EventRoute, MemberRoute
+from secretariat.core.text_normalization import normalize, town_key
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.members.models import (
+    CompetenceDomain,
+    Contact,
+    Membership,
+    Party,
+    PartyDomain,
+    PartyMerge,
+    PartyName,
+)
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.rules import ENDED, State
+from secretariat.features.search.rows import SearchEntry, SearchEntrySource
+from secretariat.features.search.rules import SearchGroup, SearchRank
+
+
+def join_details(*parts: str | None) -> str:
+    """Join the non-empty parts with « · », for the second line of a result."""
+    return " · ".join(filter(None, parts))
+
+
+def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
+    """Yield search entries for members, then their contacts, sorted by name.
+
+    The numbers and addresses of a merged record lead to the surviving one.
+    """
+    party = Party.__table__.c
+    columns = select(
+        party.id,
+        party.name,
+        party.short_name,
+        party.city,
+        party.postcode,
+        party.siret,
+        party.ridet,
+        party.email,
+        party.phone,
+        party.mobile,
+        party.is_archived,
+    )
+    parties_by_id = {row.id: row for row in session.execute(columns.order_by(party.sort_key, party.id))}
+    ranks = {id_: rank for rank, id_ in enumerate(parties_by_id)}
+    names: defaultdict[int, list[str]] = defaultdict(list)
+    for party_id, name in session.execute(select(PartyName.party_id, PartyName.name).order_by(PartyName.id)):
+        names[party_id].append(name)
+    numbers: defaultdict[int, list[str]] = defaultdict(list)
+    merged = select(PartyMerge.kept_id, Membership.number).where(Membership.party_id == PartyMerge.absorbed_id)
+    for party_id, number in session.execute(merged):
+        numbers[party_id].append(number)
+    # calls still come from the absorbed record's numbers
+    absorbed: defaultdict[int, list[Any]] = defaultdict(list)
+    for party_id, absorbed_id in session.execute(select(PartyMerge.kept_id, PartyMerge.absorbed_id)):
+        absorbed[party_id] += filter(None, [parties_by_id.get(absorbed_id)])
+    domains: defaultdict[int, list[str]] = defaultdict(list)
+    for party_id, name in session.execute(select(PartyDomain.party_id, CompetenceDomain.name).join(CompetenceDomain)):
+        domains[party_id].append(name)
+    members: dict[int, tuple[str, SearchRank]] = {}
+    memberships = session.execute(
+        select_current_memberships(Membership.party_id, Membership.number, Membership.state)
+    ).all()
+    towns = {city: town_key(normalize(city)) for city in {row.city for row in parties_by_id.values()}}
+    about = _("member number")
+    for party_id, number, state in sorted(memberships, key=lambda membership: ranks[membership[0]]):
+        row = parties_by_id[party_id]
+        search_rank = (
+            SearchRank.PUT_AWAY if row.is_archived else SearchRank.FORMER if state in ENDED else SearchRank.PRESENT
+        )
+        number_text = _("No. {number}", number=number) if number else ""
+        members[party_id] = number_text, search_rank
+        status = _("Record put away") if row.is_archived else "" if state is State.ACTIVE else _(state.label)
+        detail = join_details(number_text, row.city, status)
+        rows = (row, *absorbed.get(party_id, ()))
+        codes = (
+            number,
+            *numbers.get(party_id, ()),
+            *(code for record in rows for code in (record.siret, record.ridet)),
+        )
+        phones = dict(phone for record in rows for phone in _list_phones(record))
+        emails = "".join(f" {record.email}" for record in rows[1:] if record.email)
+        yield SearchEntry(
+            SearchGroup.PEOPLE,
+            MemberRoute(party_id),
+            SearchEntrySource(row.name, detail),
+            row.name,
+            detail=detail,
+            names=tuple(names.get(party_id, ())),
+            codes=tuple(dict.fromkeys(filter(None, codes))),
+            text=join_details(*sorted(domains.get(party_id, ()))),
+            facts=f"{row.short_name} {towns[row.city]} {row.postcode}{emails}",
+            about=about,
+            phones=tuple(phones.items()),
+            email=row.email,
+            rank=search_rank,
+        )
+    contact = Contact.__table__.c
+    contacts = select(
+        contact.organisation_id,
+        contact.person_id,
+        contact.function,
+        contact.email,
+        contact.phone,
+        contact.since,
+        contact.until,
+    )
+    for firm_id, person_id, function, email, phone, since, until in sorted(
+        session.execute(contacts), key=lambda relation: (ranks[relation[1]], ranks[relation[0]])
+    ):
+        if firm_id not in members:
+            continue
+        row, firm, (number, search_rank) = parties_by_id[person_id], parties_by_id[firm_id], members[firm_id]
+        has_left = until is not None and until < today
+        is_coming = since is not None and since > today
+        when = _("former contact") if has_left else until and _("until {day}", day=format_short_day_month(until, today))
+        when = _("from {day} on", day=format_short_day_month(since, today)) if is_coming else when
+        detail = join_details(function, firm.name, when)
+        yield SearchEntry(
+            SearchGroup.PEOPLE,
+            MemberRoute(firm_id, person_id),
+            SearchEntrySource(row.name, join_details(detail, number)),
+            row.name,
+            detail=detail,
+            names=tuple(names.get(person_id, ())),
+            facts=f"{function} {row.email if email else ''}",
+            about=f"{firm.name} {towns[firm.city]} contact",
+            phones=_list_phones(row, phone),
+            email=email or row.email,
+            rank=max(search_rank, SearchRank.FORMER) if has_left or is_coming else search_rank,
+        )
+
+
+def _list_phones(row: Any, work_phone: str = "") -> tuple[tuple[str, str], ...]:
+    labels: dict[str, str] = {}
+    for number in (row.mobile, work_phone, row.phone):
+        if number:
+            is_mobile = number == row.mobile or number.startswith(("+336", "+337"))
+            labels[number] = pgettext("phone", "mobile") if is_mobile else pgettext("phone", "landline")
+    return tuple(labels.items())
+
+
+def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for each guest without a record, leading to their latest event."""
+    zone = ZoneInfo(load_time_zone(session))
+    query = (
+        select(
+            Registration.name,
+            Registration.organisation_name,
+            Registration.email,
+            Event.id,
+            Event.title,
+            Event.starts_at,
+            Registration.id,
+        )
+        .join(Event, Event.id == Registration.event_id)
+        .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
+        .order_by(Event.starts_at, Registration.id)
+    )
+    latest = {row[:3]: row for row in session.execute(query)}
+    for name, firm, email, event_id, title, starts_at, id_ in latest.values():
+        detail = join_details(firm, _("on the list of “{title}”", title=title))
+        yield SearchEntry(
+            SearchGroup.PEOPLE,
+            EventRoute(event_id, id_),
+            SearchEntrySource(name, detail),
+            name,
+            detail=detail,
+            about=firm,
+            email=email,
+            day=starts_at.astimezone(zone).date(),
+            rank=SearchRank.FORMER,
+        )

@@ -1,0 +1,196 @@
+"""Define the entries of the search index and the search results."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property
+from typing import NamedTuple
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_phone
+from secretariat.core.routes import MeetingRoute, MeetingStep, MinutesQuote, Route
+from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank
+from secretariat.features.search.rules.excerpts import (
+    HighlightedText,
+    build_excerpt,
+    find_best_sentence,
+    highlight_matches,
+    split_sentences,
+)
+from secretariat.features.search.rules.query_parser import SearchQuery
+
+_MAX_CONTEXT_LENGTH = 300  # characters of a sentence shown around the match
+
+
+class SearchEntrySource(NamedTuple):
+    """Describe the record that an entry belongs to; ``minutes`` is the state of a meeting's minutes."""
+
+    title: str
+    subtitle: str = ""
+    minutes: MinutesState | None = None
+
+
+class StoredFilePage(NamedTuple):
+    """Identify a page of a stored file, counted from 1; 0 means the whole file."""
+
+    digest: str
+    name: str
+    page: int = 0
+
+
+class SearchEntry(NamedTuple):
+    """Hold one searchable item. It is a tuple because tens of thousands are built and compared.
+
+    Attributes:
+        title: Name of the item; empty for a paragraph, which has only ``text``.
+        detail: Second line of the result.
+        names: Other or former names, searched but not shown, like ``facts``.
+        codes: Numbers that match when typed in full.
+        about: Context that narrows results but never matches alone.
+        phones: Pairs of an international number and its kind.
+        heading: Heading above a paragraph; ``before`` and ``after`` are its neighbours.
+        state: State of a decision.
+    """
+
+    group: SearchGroup
+    route: Route
+    source: SearchEntrySource
+    title: str = ""
+    text: str = ""
+    detail: str = ""
+    day: date | None = None
+    names: tuple[str, ...] = ()
+    codes: tuple[str, ...] = ()
+    facts: str = ""
+    about: str = ""
+    phones: tuple[tuple[str, str], ...] = ()
+    email: str = ""
+    heading: str = ""
+    before: str = ""
+    after: str = ""
+    state: str = ""
+    file: StoredFilePage | None = None
+    rank: SearchRank = SearchRank.PRESENT
+
+
+@dataclass(frozen=True)
+class SearchResult:
+    """Hold an entry that matches a query; its display texts are computed lazily."""
+
+    entry: SearchEntry
+    query: SearchQuery
+    group: SearchGroup
+    quality: MatchQuality
+
+    @cached_property
+    def _sentences(self) -> tuple[list[str], int]:
+        parts = split_sentences(self.entry.text) or [""]
+        return parts, find_best_sentence(parts, self.query)
+
+    @property
+    def sentence(self) -> str:
+        """Return the sentence of the entry that best matches the query."""
+        parts, index = self._sentences
+        return parts[index]
+
+    @cached_property
+    def matched_phone(self) -> tuple[str, str]:
+        """Return the (formatted number, kind) of the matching phone, else of the first; empty strings if none."""
+        phones = [(format_phone(number), kind, number) for number, kind in self.entry.phones]
+        digits = self.query.phone_digits.lstrip("0")
+        return next(
+            (candidate for candidate in phones if digits in candidate[2]), phones[0] if phones else ("", "", "")
+        )[:2]
+
+    @cached_property
+    def line(self) -> HighlightedText:
+        """Return the result's first line, with matches highlighted."""
+        if self.group is SearchGroup.PHONES:
+            return highlight_matches(f"{self.matched_phone[0]} · {self.entry.title}", self.query)
+        if self.entry.title:
+            return highlight_matches(self.entry.title, self.query)
+        return build_excerpt(self.sentence, self.query)
+
+    @cached_property
+    def detail(self) -> HighlightedText:
+        """Return the result's second line, with the matching text added if neither line shows a match."""
+        entry, query = self.entry, self.query
+        default = highlight_matches(entry.detail, query)
+        if self.line.marks or default.marks or not entry.title:
+            return default
+        former = (_("formerly {name}", name=name) for name in entry.names)
+        for other in (*former, entry.email, self.sentence):
+            if (excerpt := build_excerpt(other, query)).marks:
+                return highlight_matches(f"{entry.detail} · {excerpt.text}", query)
+        return default
+
+    @property
+    def context_sentences(self) -> tuple[HighlightedText, ...]:
+        """Return the matching sentence and its neighbours, with matches highlighted."""
+        (parts, index), entry = self._sentences, self.entry
+        if entry.group is SearchGroup.OCCASIONS:  # show more lines of an agenda or programme
+            return tuple(
+                highlight_matches(part[:_MAX_CONTEXT_LENGTH], self.query)
+                for part in parts[max(0, index - 4) :][:8]
+                if part
+            )
+        before = parts[index - 1] if index else "".join(split_sentences(entry.before)[-1:])
+        after = parts[index + 1] if index + 1 < len(parts) else "".join(split_sentences(entry.after)[:1])
+        context = (before[:_MAX_CONTEXT_LENGTH], parts[index], after[:_MAX_CONTEXT_LENGTH])
+        return tuple(highlight_matches(part, self.query) for part in context if part and part != entry.heading)
+
+    @property
+    def quotation(self) -> str:
+        """Return the text to copy: the sentence with its source, or a name with its contact details."""
+        entry = self.entry
+        if entry.title:
+            return ", ".join(filter(None, (entry.title, entry.detail, self.matched_phone[0], entry.email)))
+        where = filter(None, (entry.source.title, entry.source.subtitle, entry.heading))
+        return _("“{sentence}” ({source})", sentence=self.sentence, source=", ".join(where))
+
+    @property
+    def route(self) -> Route:
+        """Return the route that opens the result; minutes open at the matching sentence."""
+        route = self.entry.route
+        if isinstance(route, MeetingRoute) and route.step is MeetingStep.MINUTES:
+            sentence = self.entry.title or self.sentence
+            return replace(route, quoted=MinutesQuote(self.entry.heading, sentence, self.query.text))
+        return route
+
+
+@dataclass(frozen=True, slots=True)
+class SearchResultSection:
+    """Hold the best results of one group, and the group's total count."""
+
+    group: SearchGroup
+    results: tuple[SearchResult, ...]
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SearchResults:
+    """Hold the groups that have results, in display order.
+
+    If the typed text had no match, ``corrected_text`` is what was searched instead, and the query is its parse.
+    """
+
+    query: SearchQuery
+    sections: tuple[SearchResultSection, ...] = ()
+    corrected_text: str = ""
+
+    @property
+    def results(self) -> list[SearchResult]:
+        """Return the results of all groups as one list."""
+        return [result for section in self.sections for result in section.results]
+
+
+@dataclass(frozen=True, slots=True)
+class CallerBriefingLine:
+    """Hold one fact to know about a caller, with its icon, tone and date text."""
+
+    icon: str
+    tone: str
+    text: str
+    when: str = ""

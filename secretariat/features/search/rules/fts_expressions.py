@@ -1,0 +1,164 @@
+"""Translate a search query into SQLite FTS5 expressions, ordered by match quality.
+
+The columns are ``whole`` (a name or number as one word), ``title``, ``text``, ``about`` and ``dial``.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Container, Iterable, Iterator, Set
+from typing import NamedTuple
+
+from secretariat.features.search.rules import MatchQuality, SearchGroup
+from secretariat.features.search.rules.query_parser import Phrase, QueryTerm, QueryWord, SearchQuery
+from secretariat.features.search.rules.tokens_and_word_variants import generate_word_forms
+
+_MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
+
+
+class QueryCoverage(NamedTuple):
+    """Estimate where the index may match a query, with false positives but no false negatives.
+
+    Attributes:
+        words: All indexed words.
+        prefixes: Query words that start a longer indexed word.
+        all_terms: Groups that contain every term.
+        in_title: Groups with at least one term in a title.
+        exact: Groups with a name or number equal to the whole query.
+    """
+
+    words: Set[str]
+    prefixes: Container[str]
+    all_terms: Container[SearchGroup]
+    in_title: Container[SearchGroup]
+    exact: Container[SearchGroup]
+
+
+class _MatchMode(enum.IntEnum):
+    WHOLE = 0  # the word, with any ending
+    BEGUN = 1
+    NEAR = 2  # its synonyms too
+
+
+class FtsExpressionBuilder:
+    """Build the FTS5 expressions for one query, omitting those that cannot match."""
+
+    def __init__(self, query: SearchQuery, coverage: QueryCoverage) -> None:
+        self._query, self._coverage, self._indexed_words = query, coverage, coverage.words
+        self._terms_cache: dict[tuple[_MatchMode, bool], list[str]] = {}
+        self._exact_expression = f'whole: "{query.concatenated}"'
+
+    def iter_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
+        """Lazily yield the distinct (match quality, FTS expression) pairs for a group, best first."""
+        seen = set()
+        for quality, expression in self._iter_all_tiers(group):
+            if expression not in seen:
+                seen.add(expression)
+                yield quality, expression
+
+    def _iter_all_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
+        query, is_name = self._query, group is SearchGroup.PEOPLE
+        if group is SearchGroup.PHONES:
+            for digits in (query.phone_digits, f"r{query.phone_digits[::-1]}") if query.phone_digits else ():
+                yield MatchQuality.NAMED, f'dial: "{digits}"*'
+            return
+        # every paragraph of the minutes would match the date
+        if query.day and group is not SearchGroup.MINUTES:
+            yield MatchQuality.IS, self._match_date()
+        if query.day and query.terms[0].is_phrase:  # otherwise the date may also be a number
+            yield MatchQuality.SAYS, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
+        else:
+            yield from self._iter_title_tiers(group) if group in self._coverage.in_title else ()
+            if query.typed[1:]:
+                yield MatchQuality.QUOTED, f"text: {_quote(' '.join(word.text for word in query.typed))}"
+            yield MatchQuality.SAYS, self._match_all_terms("{title text}", _MatchMode.WHOLE, is_name)
+            yield from (
+                (MatchQuality.SAYS, self._match_with_context("title text", mode, is_name))
+                for mode in (_MatchMode.WHOLE, _MatchMode.BEGUN)
+            )
+            yield MatchQuality.NEAR, self._match_with_context("title text", _MatchMode.NEAR, is_name)
+
+    def _iter_title_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
+        query, is_name = self._query, group is SearchGroup.PEOPLE
+        if group in self._coverage.exact:
+            yield MatchQuality.IS, self._exact_expression
+        if len(query.typed) > len(query.words):
+            typed = " AND ".join(self._format_word(word, _MatchMode.BEGUN, is_name=True) for word in query.typed)
+            yield (
+                MatchQuality.NAMED,
+                f"title: ({typed}) AND {self._match_all_terms('title', _MatchMode.BEGUN, is_name)}",
+            )
+        yield from (
+            (MatchQuality.NAMED, self._match_all_terms("title", mode, is_name))
+            for mode in (_MatchMode.WHOLE, _MatchMode.BEGUN)
+        )
+        yield (
+            MatchQuality.NAMED,
+            self._match_with_context(
+                "title", _MatchMode.NEAR if group is SearchGroup.OCCASIONS else _MatchMode.BEGUN, is_name
+            ),
+        )
+
+    def build_union(self, group: SearchGroup) -> str:
+        """Build one expression for all the tiers of a group; empty if the query does not apply to the group."""
+        query = self._query
+        applies = {
+            SearchGroup.PEOPLE: not query.is_amount,
+            SearchGroup.PAYMENTS: query.has_digits and query.is_selective,
+        }
+        if not applies.get(group, query.is_selective):
+            return ""
+        if group is SearchGroup.PHONES or query.day:
+            return " OR ".join(f"({expression})" for _fit, expression in self.iter_tiers(group))
+        broadest = self._match_with_context("title text", _MatchMode.NEAR, group is SearchGroup.PEOPLE)
+        return f"{self._exact_expression} OR ({broadest})" if group in self._coverage.exact else broadest
+
+    def _match_date(self) -> str:
+        return f"about: ({' AND '.join(map(_quote, self._query.day))})"
+
+    def _match_all_terms(self, columns: str, mode: _MatchMode, is_name: bool) -> str:
+        return f"{columns}: ({' AND '.join(self._format_terms(mode, is_name))})"
+
+    def _match_with_context(self, columns: str, mode: _MatchMode, is_name: bool) -> str:
+        """Require at least one term in these columns; the others may be in the ``about`` column."""
+        terms = self._format_terms(mode, is_name)
+        if len(terms) == 1:
+            return self._match_all_terms(f"{{{columns}}}" if " " in columns else columns, mode, is_name)
+        return (
+            f"{self._match_all_terms(f'{{{columns} about}}', mode, is_name)} AND {{{columns}}}: ({' OR '.join(terms)})"
+        )
+
+    def _format_terms(self, mode: _MatchMode, is_name: bool) -> list[str]:
+        if (mode, is_name) not in self._terms_cache:
+            self._terms_cache[mode, is_name] = [self._format_term(term, mode, is_name) for term in self._query.terms]
+        return self._terms_cache[mode, is_name]
+
+    def _format_term(self, term: QueryTerm, mode: _MatchMode, is_name: bool) -> str:
+        if term.is_phrase:
+            return _quote(" ".join(word.text for word in term.words))
+        literal = " AND ".join(self._format_word(word, mode, is_name=is_name) for word in term.words)
+        synonyms = map(self._format_synonym, term.synonyms if mode is _MatchMode.NEAR and not is_name else ())
+        return _join_or((f"({literal})", *synonyms))
+
+    def _format_word(self, word: QueryWord, mode: _MatchMode, *, is_name: bool) -> str:
+        indexed_forms = sorted(self._indexed_words & (word.plurals if is_name else word.forms))
+        is_prefix = (
+            word.text in self._coverage.prefixes and word.is_open and (is_name or len(word.text) >= _MIN_PREFIX_LENGTH)
+        )
+        if mode is _MatchMode.WHOLE or not is_prefix:
+            return _join_or(map(_quote, indexed_forms or [word.text]))
+        return _join_or(
+            (f'"{word.text}"*', *(_quote(form) for form in indexed_forms if not form.startswith(word.text)))
+        )
+
+    def _format_synonym(self, phrase: Phrase) -> str:
+        indexed_forms = sorted(self._indexed_words & generate_word_forms(phrase[0])) or [phrase[0]]
+        return _join_or(_quote(" ".join((first, *phrase[1:]))) for first in indexed_forms)
+
+
+def _quote(words: str) -> str:
+    return f'"{words}"'  # words are alphanumeric, so nothing needs escaping
+
+
+def _join_or(parts: Iterable[str]) -> str:
+    return f"({' OR '.join(parts)})"

@@ -1,0 +1,232 @@
+"""Parse search text into words, quoted phrases, synonyms, numbers, amounts and dates."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
+from functools import cache, cached_property, lru_cache
+
+from secretariat.core.i18n import _, get_language
+from secretariat.core.locale_formatting import format_day_month
+from secretariat.core.resources import resource_path
+from secretariat.core.text_normalization import normalize
+from secretariat.features.search.rules.tokens_and_word_variants import (
+    generate_plural_forms,
+    generate_word_forms,
+    normalize_number_token,
+    tokenize,
+)
+
+_NUMBER = re.compile(r"\+?[\d ().-]*\d[\d ().-]*(?P<amount>,\d{0,2} ?(?:€|f|euros?)?|€|f|euros?)?")
+_DATE = re.compile(r"(\d{1,2})(?:[/.-](\d{1,2})(?:[/.-](\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")
+_EMBEDDED_DATE = re.compile(r"\d+(?:[/.-]\d+)+|\d+(?:er)? [a-z]+")
+_MIN_PHONE_DIGITS = 4
+_MAX_WORDS = 12  # only the start of a long pasted text is searched
+
+Phrase = tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class QueryWord:
+    """Hold one word of a query; ``is_open`` allows it to match as a prefix or with other endings."""
+
+    text: str
+    is_open: bool = True
+
+    @cached_property
+    def forms(self) -> frozenset[str]:
+        return generate_word_forms(self.text) if self.is_open else frozenset((self.text,))
+
+    @cached_property
+    def plurals(self) -> frozenset[str]:
+        return generate_plural_forms(self.text) if self.is_open else frozenset((self.text,))
+
+    def matches(self, token: str) -> bool:
+        """Return whether a token is a form of this word or, if the word is open, starts with it."""
+        return token in self.forms or (self.is_open and token.startswith(self.text))
+
+
+@dataclass(frozen=True)
+class QueryTerm:
+    """Hold words that must all match, adjacent if ``is_phrase``, unless one of the ``synonyms`` does."""
+
+    words: tuple[QueryWord, ...]
+    is_phrase: bool = False
+    synonyms: tuple[Phrase, ...] = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchQuery:
+    """Hold a parsed search query.
+
+    Attributes:
+        terms: Terms that every result must contain.
+        typed: All words including stop words, used only for ranking.
+        phone_digits: The digits, if the query may be a phone number.
+        day: The date tokens, if the query is a date.
+    """
+
+    text: str
+    terms: tuple[QueryTerm, ...]
+    typed: tuple[QueryWord, ...]
+    phone_digits: str = ""
+    day: tuple[str, ...] = ()
+    is_amount: bool = False
+
+    @cached_property
+    def words(self) -> tuple[QueryWord, ...]:
+        return tuple(word for term in self.terms for word in term.words)
+
+    @cached_property
+    def concatenated(self) -> str:
+        """Return all typed words joined into one, for exact matching of names and numbers."""
+        return "".join(word.text for word in self.typed)
+
+    @cached_property
+    def synonym_words(self) -> frozenset[str]:
+        """Return the words of the query's synonyms, in all their forms."""
+        base_words = {word for term in self.terms for phrase in term.synonyms for word in phrase} - get_stop_words()
+        return frozenset(form for word in base_words for form in generate_word_forms(word))
+
+    @cached_property
+    def highlight_terms(self) -> tuple[frozenset[str], tuple[str, ...]]:
+        """Return the (whole words, prefixes) that count as matches in a text."""
+        whole = self.synonym_words.union(*(word.forms for word in self.words))
+        return whole, tuple(word.text for word in self.words if word.is_open)
+
+    @property
+    def has_digits(self) -> bool:
+        return any(word.text[0].isdigit() for word in self.words)
+
+    @cached_property
+    def is_selective(self) -> bool:
+        """Return whether the query is specific enough for body texts, where two letters match everything."""
+        is_long = sum(len(word.text) for word in self.words) >= 3
+        return is_long or self.is_amount or any(term.synonyms for term in self.terms)
+
+
+def parse_search_query(text: str) -> SearchQuery:
+    """Parse search text in the current language; text without words gives no terms."""
+    return _parse_cached(text, get_language())
+
+
+@lru_cache(8)
+def _parse_cached(text: str, _language: str) -> SearchQuery:
+    folded = normalize(text)
+    day = _parse_date(folded)
+    if number := _NUMBER.fullmatch(folded):
+        word = QueryWord(normalize_number_token(folded), is_open=not number["amount"])
+        phone_digits = word.text if word.is_open and len(word.text) >= _MIN_PHONE_DIGITS else ""
+        # « 06.12 » may be a date or a phone number
+        term = QueryTerm((word,), synonyms=_list_date_spellings(*day) if day else ())
+        return SearchQuery(
+            text=text,
+            terms=(term,),
+            typed=(word,),
+            phone_digits=phone_digits,
+            is_amount=not word.is_open,
+            day=day[1] if day else (),
+        )
+    if day:
+        date_words = tuple(QueryWord(token, is_open=False) for token in tokenize(format_day_month(day[0])))
+        return SearchQuery(text=text, terms=(QueryTerm(date_words, is_phrase=True),), typed=date_words, day=day[1])
+    parts = [tokenize(part)[:_MAX_WORDS] for part in folded.split('"')[:_MAX_WORDS]]
+    phrases = [
+        QueryTerm(tuple(QueryWord(token, is_open=False) for token in part), is_phrase=True)
+        for part in parts[1::2]
+        if part
+    ]
+    unquoted = [token for part in parts[::2] for token in part]
+    significant = [token for token in unquoted if token not in get_stop_words()] or ([] if phrases else unquoted)
+    typed = tuple(QueryWord(token) for part in parts for token in part)
+    return SearchQuery(text=text, terms=(*phrases, *_build_terms(significant, _find_dates(folded))), typed=typed)
+
+
+def build_date_tokens(day: date) -> tuple[str, str]:
+    """Return the two index tokens of a date: one for month and day, one for the year."""
+    return f"j{day.month:02d}{day.day:02d}", str(day.year)
+
+
+def _parse_date(folded: str) -> tuple[date, tuple[str, ...]] | None:
+    if (match := _DATE.fullmatch(folded)) is None:
+        return None
+    number, month, year, name, named_year = match.groups()
+    if name:
+        named = (
+            index
+            for index in range(1, 13)
+            if any(token.startswith(name) for token in get_month_tokens(index, get_language()))
+        )
+        month, year = next(named, 0), named_year
+    try:
+        day = date(int(year or 0) % 100 + 2000, int(month), int(number))
+    except ValueError:
+        return None
+    return day, (build_date_tokens(day)[0], *([year if len(year) == 4 else str(day.year)] if year else []))
+
+
+def _find_dates(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
+    """Return (tokens, other spellings) for each possible date in a text; « 2/3 » may also be a fraction."""
+    candidates = ((written, _parse_date(written)) for written in _EMBEDDED_DATE.findall(folded))
+    return [(tuple(tokenize(spelling)), _list_date_spellings(*day)) for spelling, day in candidates if day]
+
+
+def _list_date_spellings(day: date, date_tokens: Phrase) -> tuple[Phrase, ...]:
+    return date_tokens, (*tokenize(format_day_month(day)), *date_tokens[1:])
+
+
+@cache
+def get_month_tokens(month: int, _language: str) -> tuple[str, ...]:
+    """Return the normalised tokens of a month's name."""
+    return tuple(token for token in tokenize(format_day_month(date(2000, month, 2))) if token.isalpha())
+
+
+def get_stop_words() -> frozenset[str]:
+    """Return the common words of the current language that a result need not contain."""
+    return _tokenize_cached(_("a an the of to for my in on at by with and is was who what how do i we mr mrs ms no"))
+
+
+@cache
+def _tokenize_cached(text: str) -> frozenset[str]:
+    return frozenset(tokenize(text))
+
+
+def _build_terms(words: list[str], days: list[tuple[Phrase, tuple[Phrase, ...]]]) -> list[QueryTerm]:
+    """Build one term per word, grouping the longest runs of words that have synonyms."""
+    terms = []
+    while words:
+        candidates = (
+            candidate
+            for candidate in (*days, *_load_synonyms(get_language()).get(words[0], ()))
+            if _starts_with_run(words, candidate[0])
+        )
+        run, others = max(candidates, key=lambda candidate: len(candidate[0]), default=((words[0],), ()))
+        terms.append(QueryTerm(tuple(map(QueryWord, words[: len(run)])), synonyms=others))
+        words = words[len(run) :]
+    return terms
+
+
+def _starts_with_run(words: list[str], run: Collection[str]) -> bool:
+    return len(words) >= len(run) and all(
+        word in generate_word_forms(token) for word, token in zip(words, run, strict=False)
+    )
+
+
+@cache
+def _load_synonyms(code: str) -> dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]]:
+    """Load a language's synonyms as {form of first word: [(phrase without stop words, alternatives)]}."""
+    file = resource_path("words", f"{code}.txt")
+    by_first_word: dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]] = {}
+    for line in file.read_text(encoding="utf-8").splitlines() if file.is_file() else ():
+        phrases = (
+            []
+            if line.startswith("#")
+            else [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]
+        )
+        for phrase in phrases:
+            run = tuple(token for token in phrase if token not in get_stop_words()) or phrase
+            for form in generate_word_forms(run[0]):
+                by_first_word.setdefault(form, []).append((run, tuple(other for other in phrases if other != phrase)))
+    return by_first_word

@@ -1,0 +1,269 @@
+"""Search an in-memory index that is kept up to date from the journal."""
+
+from __future__ import annotations
+
+import logging
+import threading
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import date
+from functools import partial
+from itertools import chain, islice
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError, SecretariatError
+from secretariat.core.i18n import get_language
+from secretariat.core.progress import Progress
+from secretariat.core.routes import Route
+from secretariat.db.attachments import load_attachment_content, store_attachment_text
+from secretariat.db.store import Store
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.search import queries
+from secretariat.features.search.queries import activity_payment_document_entries, caller_briefing
+from secretariat.features.search.rows import CallerBriefingLine, SearchEntry, SearchResult, SearchResults
+from secretariat.features.search.rules import MatchQuality, SearchGroup, compute_group_rank
+from secretariat.features.search.rules.query_parser import SearchQuery, parse_search_query
+from secretariat.features.search.rules.tokens_and_word_variants import MIN_TYPO_LENGTH
+from secretariat.features.search.service.fts_index import SearchIndex
+
+RESULTS_PER_GROUP = 5
+"""Default number of results in each group."""
+
+_GROUPS = tuple(group for group in SearchGroup if group is not SearchGroup.ACTIONS)
+_MAX_CORRECTIONS = 3  # per possibly mistyped word
+_DOCUMENT_BATCH_SIZE = 10
+_log = logging.getLogger(__name__)
+
+
+@dataclass
+class _IndexState:
+    """Hold the index for one date and language; ``tables`` lists the tables of each up-to-date source."""
+
+    stamp: tuple[date, str]
+    index: SearchIndex
+    entries: frozenset[int] = frozenset()
+    tables: dict[object, set[str]] = field(default_factory=dict)
+    recent_routes: list[Route] = field(default_factory=list)
+    # extracted texts, in case the database cannot store them
+    unsaved_texts: dict[str, list[str]] = field(default_factory=dict)
+    pending_digests: list[str] = field(default_factory=list)
+
+
+class SearchService(BaseService):
+    """Search the whole database, without writing journal entries or blocking other actions."""
+
+    def __init__(self, store: Store) -> None:
+        super().__init__(store)
+        self._state: _IndexState | None = None
+        self._opened: list[Route] = []
+        self._update_lock = threading.Lock()
+        self._current_progress = Progress()
+
+    def find(self, text: str, *, group: SearchGroup | None = None, limit: int = RESULTS_PER_GROUP) -> SearchResults:
+        """Update the index, including document texts, then search it like ``search_index``."""
+        self.update_index()
+        self.extract_document_texts()
+        return self.search_index(text, group=group, limit=limit)
+
+    def search_index(
+        self,
+        text: str,
+        *,
+        group: SearchGroup | None = None,
+        limit: int = RESULTS_PER_GROUP,
+        allow_correction: bool = True,
+    ) -> SearchResults:
+        """Return the best ``limit`` results of each group, or of one, without reading the database.
+
+        If nothing matches and ``allow_correction`` is set, retry with a typo corrected or one word dropped.
+        """
+        query, state = parse_search_query(text), self._state
+        if state is None or not query.terms:
+            return SearchResults(query=query)
+        for candidate in chain([query], _iter_corrections(query, state.index) if allow_correction else ()):
+            if sections := state.index.search(
+                candidate, [search_group for search_group in _GROUPS if group in (None, search_group)], limit
+            ):
+                ranks = {
+                    section.group: compute_group_rank(section.group, section.results[0].quality) for section in sections
+                }
+                sections.sort(key=lambda section: ranks[section.group])
+                # « 0047 » is first a member number; typed in pairs, it is first a phone number.
+                if candidate.phone_digits == text.strip():
+                    sections.sort(
+                        key=lambda section: (
+                            not (section.group is SearchGroup.PEOPLE and section.results[0].quality is MatchQuality.IS)
+                        )
+                    )
+                return SearchResults(
+                    query=candidate,
+                    sections=tuple(sections),
+                    corrected_text="" if candidate is query else candidate.text,
+                )
+        return SearchResults(query=query)
+
+    def recent_results(self) -> tuple[SearchResult, ...]:
+        """Return the records last opened from the search, then the most recently changed ones."""
+        if (state := self._state) is None:
+            return ()
+        entries = filter(None, map(state.index.find_by_route, dict.fromkeys((*self._opened, *state.recent_routes))))
+        return tuple(
+            SearchResult(entry, parse_search_query(""), entry.group, MatchQuality.IS)
+            for entry in islice(entries, RESULTS_PER_GROUP)
+        )
+
+    def record_opened(self, route: Route) -> None:
+        """Add an opened result to the recent records."""
+        self._opened = [route, *self._opened[: 4 * RESULTS_PER_GROUP]]
+
+    def find_follow_up_decision(self, result: SearchResult) -> SearchResult | None:
+        """Return the first decision on or after a minutes result that matches the same query, or None."""
+        if self._state is None or result.group is not SearchGroup.MINUTES or (day := result.entry.day) is None:
+            return None
+        sections = self._state.index.search(result.query, (SearchGroup.DECISIONS,), 10 * RESULTS_PER_GROUP)
+        later = [decision for section in sections for decision in section.results if (decision.entry.day or day) >= day]
+        return min(later, key=lambda decision: decision.entry.day or day, default=None)
+
+    def caller_briefing(self, party_id: int, person_id: int | None = None) -> tuple[CallerBriefingLine, ...]:
+        """Return the facts to know when a member, or its contact ``person_id``, phones."""
+        with self._store.read() as unit:
+            return caller_briefing.load_caller_briefing(
+                unit.session, party_id, person_id, self._store.clock.now(), self._today(unit)
+            )
+
+    def document_content(self, digest: str) -> bytes:
+        """Return the bytes of a stored document. Raises ``NotFoundError`` for an unknown digest."""
+        with self._store.read() as unit:
+            return load_attachment_content(unit.session, digest)
+
+    # Index maintenance
+
+    def update_index(self, progress: Progress | None = None) -> int:
+        """Reindex the sources whose tables changed; return the number of documents still to extract.
+
+        ``progress`` is updated after each source. If it is cancelled, the next call resumes from there.
+        """
+        with self._update_lock:
+            self._current_progress = progress = progress or Progress()
+            state = self._invalidate_changed_sources()
+            now, today = self._store.clock.now(), state.stamp[0]
+            for done, source in enumerate(queries.SOURCES):
+                if source not in state.tables:
+                    self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
+                    progress.update(done + 1, done + 1)
+            if activity_payment_document_entries.iter_document_entries not in state.tables:
+                self._index_source(
+                    state,
+                    activity_payment_document_entries.iter_document_entries,
+                    partial(_iter_documents, state),
+                    progress,
+                )
+            return len(state.pending_digests)
+
+    def _invalidate_changed_sources(self) -> _IndexState:
+        """Mark sources as outdated if their tables changed since the last call, and return the state."""
+        with self._store.read() as unit:
+            stamp, state = (self._today(unit), get_language()), self._state
+            if state is None or state.stamp != stamp:
+                state = self._state = _IndexState(stamp, SearchIndex(stamp[0]))
+            entries = queries.load_recent_journal_ids(unit.session, state.entries)
+            if new_entries := entries - state.entries:
+                changed = queries.load_changed_tables(unit.session, new_entries) if state.tables else set()
+                state.tables = {
+                    source: source_tables
+                    for source, source_tables in state.tables.items()
+                    if source_tables.isdisjoint(changed)
+                }
+                state.entries, state.recent_routes = entries, queries.load_recently_changed_routes(unit.session)
+            return state
+
+    def _index_source(
+        self, state: _IndexState, source: object, read: Callable[[Session], Iterable[SearchEntry]], progress: Progress
+    ) -> None:
+        tables: set[str] = set()
+        with self._store.readings.track(progress, tables), self._store.read() as unit:
+            state.index.replace_source(source, read(unit.session), self._store.readings.check_cancelled)
+        state.tables[source] = tables
+
+    def extract_document_texts(self, progress: Progress | None = None, *, is_all: bool = True) -> int:
+        """Extract and index the text of all pending documents, or of a batch; return how many remain.
+
+        Each document is parsed once, in a sandbox process, and its text is stored. Can be cancelled through
+        ``progress``.
+        """
+        from secretariat.formats.text_extraction import extract_document_pages
+
+        with self._update_lock:
+            self._current_progress = progress = progress or Progress()
+            if (state := self._state) is None or not state.pending_digests:
+                return 0
+            digests = state.pending_digests[: None if is_all else _DOCUMENT_BATCH_SIZE]
+            for digest, pages in zip(
+                digests, extract_document_pages(map(self._load_content_or_empty, digests), progress), strict=True
+            ):
+                self._save_text(state, digest, pages)
+            self._index_source(
+                state,
+                activity_payment_document_entries.iter_document_entries,
+                partial(_iter_documents, state),
+                progress,
+            )
+            return len(state.pending_digests)
+
+    def _load_content_or_empty(self, digest: str) -> bytes:
+        try:
+            return self.document_content(digest)
+        except NotFoundError:
+            return b""
+
+    def _save_text(self, state: _IndexState, digest: str, pages: list[str]) -> None:
+        state.unsaved_texts[digest] = pages
+        if not self._store.is_read_only:
+            try:
+                with self._store.write("") as unit:
+                    store_attachment_text(unit.session, digest, pages)
+            # the next user action reports a full disk; a search should not
+            except SecretariatError as error:
+                _log.warning("the text of a document was not kept: %s", type(error).__name__)
+
+    def clear_index(self) -> None:
+        """Drop the index and the recent records; the next update reloads everything."""
+        self.stop()
+        self._state, self._opened = None, []
+
+    def stop(self) -> None:
+        """Cancel any indexing in another thread and wait for it to stop."""
+        self._current_progress.cancel()
+        with self._update_lock:
+            pass
+
+
+def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
+    texts = state.unsaved_texts | activity_payment_document_entries.load_extracted_texts(session)
+    pending: dict[str, None] = {}
+    for passage in activity_payment_document_entries.iter_document_entries(session, texts):
+        if passage.file is not None and passage.file.digest not in texts:
+            pending[passage.file.digest] = None
+        yield passage
+    state.pending_digests = list(pending)
+
+
+def _iter_corrections(query: SearchQuery, index: SearchIndex) -> Iterator[SearchQuery]:
+    """Yield queries with one typo corrected, then, from three words on, with one word dropped."""
+    words = [word.text for word in query.words]
+    if not all(word.is_open for word in query.words):
+        return
+    for position, word in enumerate(words):
+        for other in (
+            index.suggest_corrections(word)[:_MAX_CORRECTIONS]
+            if len(word) >= MIN_TYPO_LENGTH and word.isalpha()
+            else ()
+        ):
+            yield parse_search_query(" ".join((*words[:position], other, *words[position + 1 :])))
+    # Drop unknown words first, then the most frequent ones.
+    frequencies = [index.get_word_frequency(word) for word in words] if words[2:] else []
+    for position in sorted(
+        range(len(frequencies)), key=lambda position: (frequencies[position] > 0, -frequencies[position])
+    ):
+        yield parse_search_query(" ".join((*words[:position], *words[position + 1 :])))

@@ -1,0 +1,213 @@
+"""Keep search entries in thread-safe, in-memory SQLite FTS5 tables, one per group."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+from collections.abc import Callable, Container, Iterable
+from datetime import date
+from functools import cache, lru_cache
+from itertools import chain, count
+
+from secretariat.core.i18n import get_language
+from secretariat.core.locale_formatting import format_phone
+from secretariat.core.routes import Route
+from secretariat.features.search.rows import SearchEntry, SearchResult, SearchResultSection
+from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank
+from secretariat.features.search.rules.fts_expressions import FtsExpressionBuilder
+from secretariat.features.search.rules.query_parser import SearchQuery, build_date_tokens, get_month_tokens
+from secretariat.features.search.rules.tokens_and_word_variants import normalize_number_token, tokenize
+from secretariat.features.search.service.index_vocabulary import SearchVocabulary
+from secretariat.features.search.service.name_substring_index import NameSubstringIndex
+
+_TABLE_GROUPS = tuple(group for group in SearchGroup if group not in (SearchGroup.PHONES, SearchGroup.ACTIONS))
+_BATCH_SIZE = 400
+_MIN_SUBSTRING_LENGTH = 4  # for matches inside names
+_SUBSTRING_THRESHOLD = 50  # substrings are searched only with fewer results than this
+# The row id encodes the sort order: search rank, then distance of the date, then insertion order.
+_RANK_SHIFT, _DISTANCE_SHIFT = 60, 38
+_PAST, _NO_DAY = 1 << 19, 1 << 21
+_FIRST_ARCHIVED_ID = SearchRank.PUT_AWAY << _RANK_SHIFT
+_MAX_ID = (1 << 63) - 1
+
+FtsRow = tuple[int, str, str, str, str, str]
+
+
+class SearchIndex:
+    """Index the entries of each source; upcoming dates rank first, then the most recent ones."""
+
+    def __init__(self, today: date) -> None:
+        self._today = today
+        self._lock = threading.RLock()
+        self._connection = sqlite3.connect(":memory:", check_same_thread=False)
+        self._connection.execute("PRAGMA temp_store=MEMORY")  # never write indexed data to disk
+        for group in _TABLE_GROUPS:
+            # Prefix indexes let names match from the first letter.
+            prefix_option = ", prefix='1 2'" if group is SearchGroup.PEOPLE else ""
+            self._connection.execute(
+                f"CREATE VIRTUAL TABLE {group} USING fts5(whole, title, text, about, dial, tokenize=ascii,"
+                f" columnsize=0{prefix_option})"
+            )
+        self._ids_by_source: dict[object, dict[SearchEntry, int]] = {}
+        self._entries: dict[int, SearchEntry] = {}
+        self._records: dict[Route, SearchEntry] = {}
+        self._names = NameSubstringIndex()
+        self._vocabulary = SearchVocabulary()
+        self._order = count()
+
+    def replace_source(
+        self, source: object, entries: Iterable[SearchEntry], check_cancelled: Callable[[], object]
+    ) -> None:
+        """Replace a source's entries, writing only the differences. ``check_cancelled`` may raise to stop."""
+        row_ids = self._ids_by_source.setdefault(source, {})
+        removed_ids, new_rows, before = set(row_ids.values()), dict[SearchEntry, FtsRow](), len(row_ids)
+        # consecutive paragraphs share these values
+        normalize_about, encode_date = lru_cache(512)(_join_tokens), cache(self._encode_date)
+        for entry in entries:
+            with self._lock:  # pauses indexing while a search runs
+                if (row_id := row_ids.get(entry)) is not None:
+                    removed_ids.discard(row_id)
+                elif entry not in new_rows:
+                    new_rows[entry] = self._build_row(entry, normalize_about(entry.about), *encode_date(entry.day))
+            if len(new_rows) == _BATCH_SIZE:
+                check_cancelled()
+                self._write(row_ids, new_rows, ())
+        self._write(row_ids, new_rows, removed_ids)
+        with self._lock:
+            # Merge the segments left by many batches, which would each be searched separately.
+            for group in {entry.group for entry in row_ids} if len(row_ids) - before > _BATCH_SIZE else ():
+                self._connection.execute(f"INSERT INTO {group} ({group}) VALUES ('optimize')")
+            self._connection.commit()
+            self._vocabulary.sort()
+            self._names.rebuild()
+
+    def _write(
+        self, row_ids: dict[SearchEntry, int], new_rows: dict[SearchEntry, FtsRow], removed_ids: Iterable[int]
+    ) -> None:
+        with self._lock:
+            # In id order, because FTS5 flushes its buffer whenever an id is lower than the previous one.
+            for id_ in sorted(removed_ids):
+                entry = self._entries.pop(id_)
+                del row_ids[entry]
+                self._names.discard(id_)
+                if self._records.get(entry.route) == entry:
+                    del self._records[entry.route]
+                self._connection.execute(f"DELETE FROM {entry.group} WHERE rowid = ?", (id_,))
+            for group in {entry.group for entry in new_rows}:
+                rows = sorted(row for entry, row in new_rows.items() if entry.group is group)
+                self._connection.executemany(
+                    f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)", rows
+                )
+                _ids, *columns, _dials = zip(*rows, strict=True)
+                wholes, titles, texts, abouts = (" ".join(column).split() for column in columns)
+                self._vocabulary.add(group, wholes, titles, texts + abouts)
+            for entry, row in new_rows.items():
+                row_ids[entry], self._entries[row[0]] = row[0], entry
+                if entry.group is SearchGroup.PEOPLE:
+                    joined = ("".join(tokenize(name)) for name in (entry.title, *entry.names))
+                    self._names.add(row[0], " ".join(joined))
+                if entry.title and entry.group in (SearchGroup.PEOPLE, SearchGroup.OCCASIONS) and not entry.rank:
+                    self._records[entry.route] = entry
+            new_rows.clear()
+
+    def _encode_date(self, day: date | None) -> tuple[str, int]:
+        """Return the tokens that match a date, and its ranking distance from today."""
+        if day is None:
+            return "", _NO_DAY
+        ahead = (day - self._today).days
+        date_text = " ".join((*build_date_tokens(day), *get_month_tokens(day.month, get_language())))
+        return date_text, min(ahead, _PAST - 1) if ahead >= 0 else _PAST - ahead
+
+    def _build_row(self, entry: SearchEntry, about: str, day: str, distance: int) -> FtsRow:
+        title = tokenize(entry.title) if entry.title else []
+        codes = [form for code in entry.codes for form in _build_code_tokens(code)]
+        whole = ["".join(title), *codes]
+        if entry.group is SearchGroup.PEOPLE:  # « legoff » is « Le Goff »
+            names = [title, *map(tokenize, entry.names)]
+            title = [*chain(*names), *("".join(name[start:]) for name in names for start in range(len(name) - 1))]
+        text = [*tokenize(f"{entry.text} ; {entry.facts} ; {entry.email}"), *codes]
+        dial = [form for number, _sort in entry.phones for form in _build_phone_tokens(number)]
+        id_ = entry.rank << _RANK_SHIFT | distance << _DISTANCE_SHIFT | next(self._order)
+        return id_, " ".join(whole), " ".join(title), " ".join(text), f"{about} {day}", " ".join(dial)
+
+    def find_by_route(self, route: Route) -> SearchEntry | None:
+        """Return the entry of the current member, contact, event or meeting at a route, or None."""
+        return self._records.get(route)
+
+    def search(self, query: SearchQuery, groups: Iterable[SearchGroup], limit: int) -> list[SearchResultSection]:
+        """Return the best ``limit`` results for each of the groups that has any."""
+        with self._lock:
+            expressions = FtsExpressionBuilder(query, coverage := self._vocabulary.compute_coverage(query))
+            # names also match by substring
+            candidates = [group for group in groups if group in coverage.all_terms or group is SearchGroup.PEOPLE]
+            sections = [
+                self._search_group(query, expressions, group, limit, group in coverage.all_terms)
+                for group in candidates
+            ]
+            return [section for section in sections if section.results]
+
+    def _search_group(
+        self, query: SearchQuery, expressions: FtsExpressionBuilder, group: SearchGroup, limit: int, may_match: bool
+    ) -> SearchResultSection:
+        table = SearchGroup.PEOPLE if group is SearchGroup.PHONES else group
+        matching, union = f"FROM {table} WHERE {table} MATCH ?", expressions.build_union(group) if may_match else ""
+        (total,) = self._connection.execute(f"SELECT count(*) {matching}", (union,)).fetchone() if union else (0,)
+        best = f"SELECT rowid {matching} AND rowid BETWEEN ? AND ? ORDER BY rowid LIMIT ?"
+        qualities: dict[int, MatchQuality] = {}
+        tiers = (
+            (part, *tier)
+            for part in ((0, _FIRST_ARCHIVED_ID - 1), (_FIRST_ARCHIVED_ID, _MAX_ID))
+            for tier in expressions.iter_tiers(group)
+        )
+        for part, quality, expression in tiers if total else ():
+            for (id_,) in self._connection.execute(best, (expression, *part, limit)):
+                qualities.setdefault(id_, quality)
+            if len(qualities) >= min(limit, total):
+                break
+        if (
+            group is SearchGroup.PEOPLE
+            and total < _SUBSTRING_THRESHOLD
+            and (within := self._find_substring_matches(query, qualities))
+        ):
+            rows = self._connection.execute(f"SELECT rowid {matching}", (union,)) if total else ()
+            matched = {id_ for (id_,) in rows}
+            qualities |= {id_: MatchQuality.SAYS for id_ in within if id_ not in matched}
+            total = len(matched.union(within))
+        in_order = sorted(qualities.items(), key=lambda item: item[0] >= _FIRST_ARCHIVED_ID)[:limit]
+        answers = (SearchResult(self._entries[id_], query, group, quality) for id_, quality in in_order)
+        return SearchResultSection(group, tuple(answers), total)
+
+    def _find_substring_matches(self, query: SearchQuery, excluded: Container[int]) -> list[int]:
+        """Return the ids of other names that contain the words anywhere, such as « tech » in « Biotech »."""
+        longest = max((word.text for word in query.words), key=len)
+        if len(longest) < _MIN_SUBSTRING_LENGTH or not all(
+            word.is_open and word.text.isalpha() for word in query.words
+        ):
+            return []
+        candidates = (id_ for id_ in self._names.find_containing(longest) if id_ not in excluded)
+        return sorted(id_ for id_ in candidates if all(word.text in self._names[id_] for word in query.words))
+
+    def get_word_frequency(self, word: str) -> int:
+        """Return how many times a normalised word has ever been indexed."""
+        return self._vocabulary.frequencies[word]
+
+    def suggest_corrections(self, word: str) -> list[str]:
+        """Return the indexed words one typo away from a word, most frequent first."""
+        with self._lock:
+            return self._vocabulary.suggest_corrections(word)
+
+
+def _join_tokens(text: str) -> str:
+    return " ".join(tokenize(text))
+
+
+def _build_code_tokens(code: str) -> set[str]:
+    whole = code if code.isascii() and code.isdigit() else "".join(tokenize(code))
+    return {whole, whole.lstrip("0") or whole}
+
+
+def _build_phone_tokens(number: str) -> set[str]:
+    """Return a phone number's local and international tokens, and ``r`` plus its reverse for suffix search."""
+    full = normalize_number_token(number)
+    local = full if full.startswith("0") else normalize_number_token(format_phone(number))
+    return {full, local, local.lstrip("0"), f"r{full[::-1]}"}

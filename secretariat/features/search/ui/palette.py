@@ -1,0 +1,393 @@
+"""Show the Ctrl+K palette: a search field that keeps the focus, grouped results and a preview."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
+from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
+from shiboken6 import isValid
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import LogCallRoute
+from secretariat.features.search.rows import SearchResult
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.ui.palette_action_matching import PaletteAction
+from secretariat.features.search.ui.palette_controller import PaletteController, PaletteResults
+from secretariat.features.search.ui.palette_items import PaletteItem
+from secretariat.features.search.ui.preview_panel import WIDTH, SearchPreviewPanel
+from secretariat.features.search.ui.results_layout import PaletteResultsLayout
+from secretariat.features.search.ui.results_view import PaletteResultsView
+from secretariat.features.search.ui.shortcut_hints import PaletteKeyHints, build_key_hint
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.basic_controls import ThemedIcon, column, divider_line, label, row, wrap_layout
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import Panel
+
+_MAX_WIDTH, _MIN_HEIGHT, _MAX_HEIGHT, _TOP, _EDGE = 1_040, 320, 660, 36, 24
+_NARROW = 1_100
+_QUERY_LIFETIME_MS = 60_000
+_PREVIEW_DELAY_MS = 90  # the preview waits for a pause in typing
+_ALL = "all"
+_TEXT_KEYS = frozenset(range(0x100)) - {Qt.Key.Key_C, Qt.Key.Key_K}  # passed straight to the field
+_STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
+
+
+class SearchPalette(QWidget):
+    """Cover and dim the main window. It is a child widget so that no key typed after Ctrl+K is lost."""
+
+    _window: Any = None  # Qt still sends events while Python collects the window
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        super().__init__(window)
+        self.hide()
+        self._context = context
+        self._previous_focus: QWidget | None = None
+        self._results, self._displayed_counts = PaletteResults(PaletteResultsLayout(())), dict[SearchGroup, int]()
+        self._group: SearchGroup | None = None  # the active filter
+        self._is_user_selection = self._is_preview_only = False
+        self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
+        self.controller = PaletteController(context, self, window.menus)
+        self.field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
+        self.field.setPlaceholderText(_("A name, a number, a word of the minutes, what you want to do"))
+        self.field.setAccessibleName(self.field.placeholderText())
+        self.field.setProperty("asking", True)
+        self.field.setMaxLength(200)
+        self.chips = ChipBar()
+        self.chips.add_state(_ALL, _("All"))
+        short = {
+            SearchGroup.PHONES: _("Telephones"),
+            SearchGroup.PEOPLE: _("Members"),
+            SearchGroup.MINUTES: pgettext("step", "Minutes"),
+            SearchGroup.OCCASIONS: pgettext("events", "Gatherings"),
+            SearchGroup.WORKS: _("Projects"),
+        }
+        for group in SearchGroup:
+            self.chips.add_state(group, short.get(group) or _(group.label)).hide()
+        for key in (_ALL, *SearchGroup):
+            self.chips.chip(key).setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._tab = build_key_hint("Tab", pgettext("key", "filter"))
+        self.message = label("", "muted", wrap=True)
+        self.message.setContentsMargins(20, 12, 20, 4)
+        self.message.setSizePolicy(
+            self.message.sizePolicy().horizontalPolicy(), self.message.sizePolicy().Policy.Preferred
+        )
+        self.message.setWordWrap(True)
+        self.message.hide()
+        self.results_view, self.preview, self.keys = (
+            PaletteResultsView(context.today),
+            SearchPreviewPanel(context),
+            PaletteKeyHints(),
+        )
+        self._list = wrap_layout(column(self.message, (self.results_view, 1), spacing=0))
+        self._separator = divider_line(vertical=True)
+        field_frame = Panel("asking", margins=(7, 0))
+        field_frame.add(row(ThemedIcon("search"), (self.field, 1), spacing=12))
+        self._head = wrap_layout(
+            column(field_frame, row(self.chips, None, self._tab), spacing=10, margins=(16, 16, 16, 12))
+        )
+        self.frame = Panel("dialog", margins=(0,), spacing=0, parent=self)
+        self.frame.setAccessibleName(_("Search everywhere"))
+        middle = row((self._list, 1), self._separator, self.preview, spacing=0)
+        self.frame.add(self._head, divider_line(), (middle, 1), divider_line(), self.keys)
+        self._preview_timer = make_debounce_timer(self, _PREVIEW_DELAY_MS, self._update_preview)
+        self._clear_timer = make_debounce_timer(self, _QUERY_LIFETIME_MS, self.field.clear)
+        self._window = window
+        self._connect()
+
+    def _connect(self) -> None:
+        self.field.textChanged.connect(self._on_text_changed)
+        self.chips.chosen.connect(self._filter)
+        self.controller.changed.connect(self._refresh)
+        self.results_view.chosen.connect(self._on_row_selected)
+        self.results_view.all_requested.connect(self.chips.choose)
+        self.results_view.opened.connect(self.open_selected)
+        self.preview.open_requested.connect(self.open_selected)
+        self.preview.copy_requested.connect(self.copy)
+        self.preview.note_requested.connect(self.note_call)
+        self.preview.follow_up_requested.connect(self._open_follow_up)
+        self.preview.height_changed.connect(self._update_layout)
+        self._window.stack.currentChanged.connect(self.dismiss)
+        self._window.installEventFilter(self)
+
+    def open(self, text: str = "") -> None:
+        """Open the palette with a text or, without one, with the query of the last minute."""
+        if self.isHidden():
+            self._previous_focus = QApplication.focusWidget()
+            self._clear_timer.stop()
+            self._show_all()
+            self.controller.update_index()
+            self.controller.set_current_record(self._window.current_page().build_current_record_menu())
+            self.setGeometry(self._window.rect())
+            self.show()
+            self.raise_()
+        # Avoid repainting the dimmed page at each key. A theme change resets this attribute.
+        self.field.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+        self.field.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self.field.selectAll()
+        # run before the filter that the window installs on the focused field
+        self.field.installEventFilter(self)
+        if text and text != self.field.text():
+            self.field.setText(text)
+        else:
+            self._search()
+        self._update_preview()
+
+    def dismiss(self) -> None:
+        """Hide the palette and restore the previous focus."""
+        if self.isHidden():
+            return
+        self._pending_action = None
+        self.hide()
+        self._preview_timer.stop()
+        self._clear_timer.start()
+        before, self._previous_focus = self._previous_focus, None
+        if before is not None and isValid(before) and before.isVisible() and before is not self._window.header.search:
+            before.setFocus()
+        else:
+            self._window.current_page().setFocus()
+            self._window.current_page().activate()
+
+    # Searching
+
+    def _on_text_changed(self, text: str) -> None:
+        self._pending_action = None
+        if not text:
+            self._show_all()
+        if not self.isHidden():
+            self._search()
+
+    def _show_all(self) -> None:
+        self._group = None
+        self.chips.chip(_ALL).setChecked(True)
+
+    def _filter(self, chip: str) -> None:
+        self._group = None if chip == _ALL else SearchGroup(chip)
+        self._search()
+
+    def _search(self) -> None:
+        self._is_user_selection = False
+        self._set_preview_only(False)
+        self._show_results(None)
+
+    def _refresh(self) -> None:
+        """Search again after the index changed, keeping the user's selection in position."""
+        if self.isHidden():
+            return
+        self._show_results(self.results_view.current if self._is_user_selection else None)
+        if self._pending_action is not None and (
+            self.results_view.current is not None or not self.controller.is_indexing
+        ):
+            action, self._pending_action = self._pending_action, None
+            if not self._results.message:  # do not act on a correction that the user has not seen
+                action()
+
+    def _show_results(self, selected: PaletteItem | None) -> None:
+        old_message, old_height = self._results.message, self.results_view.content_height
+        results = self._results = self.controller.build_results(self.field.text(), self._group)
+        if self._group is not None and self._group not in results.counts:
+            self._show_all()
+        self._show_counts()
+        if results.message != old_message:
+            self.message.setText(results.message)
+            self.message.setVisible(bool(results.message))
+        hits = results.listing.hits
+        same = (
+            next((index for index, hit in enumerate(hits) if hit.identity == selected.identity), None)
+            if selected
+            else None
+        )
+        index = same if same is not None else -1 if results.has_no_match else 0
+        self.results_view.show_listing(results.listing, index=index, keeps_position=same is not None)
+        self.keys.status.setText(self.controller.status_text)
+        if (
+            self.results_view.content_height > old_height
+            and self.results_view.content_height > self.results_view.height()
+        ):
+            self._update_layout()
+        self._preview_timer.start()
+
+    def _show_counts(self) -> None:
+        if (counts := self._results.counts) == self._displayed_counts:
+            return
+        self._displayed_counts = counts
+        self.chips.chip(_ALL).set_count(sum(counts.values()) or None)
+        for group in SearchGroup:
+            self.chips.chip(group).setVisible(group in counts)
+            if group in counts:
+                self.chips.chip(group).set_count(counts[group])
+
+    def _on_row_selected(self) -> None:
+        self._is_user_selection = True
+        self._update_preview()
+
+    def _update_preview(self) -> None:
+        """Update the preview and the key hints for the selected row."""
+        self._preview_timer.stop()
+        hit, is_narrow = self.results_view.current, self.width() < _NARROW
+        self.preview.show_hit(hit)
+        is_person, is_result = hit is not None and hit.member is not None, hit is not None and hit.result is not None
+        keys = {
+            "choose": bool(self.results_view.hits),
+            "back": self._is_preview_only,
+            "know" if is_person else "read": is_narrow and is_result and not self._is_preview_only,
+            "record" if is_person else "open": hit is not None,
+            "call": is_person and self.preview.note.isVisibleTo(self.preview),
+            "copy": is_result and not is_person,
+            "empty" if self.field.text() else "leave": True,
+        }
+        self.keys.show_keys([name for name, is_shown in keys.items() if is_shown])
+        description = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
+        self.field.setAccessibleDescription(" ".join(filter(None, (self._results.message, description))))
+        self._update_layout()
+
+    def _set_preview_only(self, is_preview_only: bool) -> None:
+        """Show the preview instead of the results in a narrow window, or switch back."""
+        if is_preview_only != self._is_preview_only:
+            self._is_preview_only = is_preview_only
+            self._update_layout()
+            self._update_preview()
+
+    def _update_layout(self) -> None:
+        look, is_narrow = theme.current(), self.width() < _NARROW
+        is_preview_only = is_narrow and self._is_preview_only
+        has_panel = is_preview_only or not (is_narrow or self._results.has_no_match)
+        width = min(look.px(_MAX_WIDTH), self.width() - 2 * _EDGE)
+        self._list.setVisible(not is_preview_only)
+        self.results_view.opens_on_single_click = not has_panel
+        self._separator.setVisible(has_panel and not is_preview_only)
+        self.preview.setVisible(has_panel)
+        self.preview.setFixedWidth(width - 2 if is_preview_only else look.px(WIDTH))
+        self._tab.setVisible(len(self._results.counts) > 0 and self.chips.sizeHint().width() + 120 < width)
+        message_height = (
+            self.message.heightForWidth(width - self.preview.width() * has_panel) if self._results.message else 0
+        )
+        inside = max(self.results_view.content_height + message_height, self.preview.needed_height * has_panel)
+        needed = self._head.sizeHint().height() + self.keys.sizeHint().height() + inside + 4
+        top = _EDGE if is_narrow else _TOP
+        height = min(max(needed, _MIN_HEIGHT), look.px(_MAX_HEIGHT), self.height() - top - _EDGE)
+        self.frame.setGeometry(QRect((self.width() - width) // 2, top, width, height))
+
+    # Actions
+
+    def open_selected(self) -> None:
+        """Open the selected row or, while indexing, the first result that arrives."""
+        if (hit := self.results_view.current) is None:
+            self._pending_action = self.open_selected if self.controller.is_indexing else None
+            return
+        self.controller.record_use(hit)
+        self.dismiss()
+        target = hit.target
+        if isinstance(target, PaletteAction) and target.action is not None and target.menu is not None:
+            target.menu.popup(self._window.mapToGlobal(self.frame.geometry().center()), target.action)
+            target.menu.setActiveAction(target.action)
+        elif isinstance(target, PaletteAction) and target.action is not None:
+            QTimer.singleShot(0, target.action, target.action.trigger)
+        elif isinstance(target, SearchResult) and target.entry.file is not None:
+            from secretariat.features.search.ui.open_document import open_search_document
+
+            open_search_document(self._context, self._window, target.entry.file, target.entry.source.title)
+        elif target.route is not None:
+            self._context.go_to(target.route)
+            if isinstance(target, PaletteAction) and target.instructions:
+                self._context.notify(target.instructions)
+
+    def note_call(self) -> None:
+        """Open the selected member's record with the cursor in the call note."""
+        hit = self.results_view.current
+        if hit is None:
+            self._pending_action = self.note_call if self.controller.is_indexing else None
+        elif hit.member is None:
+            self.keys.status.setText(_("Choose who is calling first."))
+        else:
+            self.controller.record_use(hit)
+            self.dismiss()
+            self._context.go_to(LogCallRoute(hit.member.party_id, hit.member.person_id))
+
+    def copy(self) -> None:
+        """Copy the selected sentence and its source to the clipboard."""
+        if (hit := self.results_view.current) is not None and hit.result is not None:
+            QGuiApplication.clipboard().setText(hit.result.quotation)
+            self.keys.status.setText(_("Copied, with its source."))
+
+    def _open_follow_up(self, result: SearchResult) -> None:
+        self.dismiss()
+        self._context.go_to(result.route)
+
+    def _next_chip(self, by: int) -> None:
+        keys = [_ALL, *(group for group in SearchGroup if group in self._results.counts)]
+        self.chips.choose(keys[(keys.index(self.chips.current()) + by) % len(keys)])
+
+    # Keys and clicks
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Follow the window's size, and keep the keys and the focus in the open palette."""
+        kind = event.type()
+        if self._window is None or self.isHidden():
+            return False
+        if watched is self._window:
+            if isinstance(event, QResizeEvent):
+                self.setGeometry(QRect(QPoint(), event.size()))
+                self._is_preview_only &= self.width() < _NARROW
+                self._update_preview()
+        elif kind == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
+            # Block the page's shortcuts: Ctrl+Enter would save the form underneath.
+            event.setAccepted(event.key() != Qt.Key.Key_Q)
+            return True
+        elif kind == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
+            if event.key() in _TEXT_KEYS or not self._handle_key(event):
+                self.field.keyPressEvent(event)
+            return True
+        elif kind in (QEvent.Type.FocusOut, QEvent.Type.FocusIn):
+            # a page that was still loading may take the focus
+            QTimer.singleShot(0, self, self._reclaim_focus)
+        return False
+
+    def _reclaim_focus(self) -> None:
+        if not self.isHidden() and self._window.focusWidget() is not self.field:
+            self._previous_focus = self._window.focusWidget()
+            self.field.setFocus()
+        self.field.installEventFilter(self)
+
+    def _handle_key(self, event: QKeyEvent) -> bool:
+        key, field = Qt.Key(event.key()), self.field
+        has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
+        if key in _STEPS:
+            field.deselect()
+            self.results_view.step(_STEPS[key])
+        elif key in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            if not event.isAutoRepeat():
+                self.note_call() if has_control else self.open_selected()
+        elif key in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab):
+            self._next_chip(1 if key == Qt.Key.Key_Tab else -1)
+        elif key in (Qt.Key.Key_Left, Qt.Key.Key_Escape) and self._is_preview_only:
+            self._set_preview_only(False)
+        elif key == Qt.Key.Key_Right and self.width() < _NARROW and self.results_view.current is not None:
+            if field.cursorPosition() < len(field.text()) or field.hasSelectedText():
+                return False
+            self._set_preview_only(True)
+        elif key == Qt.Key.Key_Escape:
+            field.clear() if field.text() else self.dismiss()
+        elif event.matches(QKeySequence.StandardKey.Copy) and not field.hasSelectedText():
+            self.copy()
+        elif key == Qt.Key.Key_K and has_control:
+            self._pending_action = None  # a new query starts
+            field.selectAll()
+        else:
+            return False
+        return True
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Close the palette on a click outside its frame."""
+        if not self.frame.geometry().contains(event.position().toPoint()):
+            self.dismiss()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Dim the window behind the palette."""
+        painter = QPainter(self)
+        painter.fillRect(event.rect(), theme.current().color("scrim"))
+        painter.end()

@@ -1,0 +1,207 @@
+"""Supply the palette with immediate results while the index is updated in the background."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QMenu, QWidget
+from shiboken6 import isValid
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.core.routes import NewMemberRoute, NewTaskRoute
+from secretariat.features.search.rows import SearchResults
+from secretariat.features.search.rules import MatchQuality, SearchGroup
+from secretariat.features.search.rules.query_parser import parse_search_query
+from secretariat.features.search.service import RESULTS_PER_GROUP
+from secretariat.features.search.ui.palette_action_matching import (
+    DynamicPaletteActions,
+    PaletteAction,
+    collect_palette_actions,
+    correct_action_query,
+    iter_record_actions,
+    list_frequent_actions,
+    load_dynamic_actions,
+    match_palette_actions,
+)
+from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSection, build_palette_sections
+from secretariat.features.search.ui.results_layout import PaletteResultsLayout
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.shell.main_window_menus import Menus
+
+_MAX_GROUP_RESULTS = 500  # the heading shows the total
+_USES_SETTING = "search_uses"
+
+
+@dataclass(frozen=True, slots=True)
+class PaletteResults:
+    """Hold the rows for a query, the result ``counts`` by group and a ``message`` shown above them."""
+
+    listing: PaletteResultsLayout
+    counts: dict[SearchGroup, int] = field(default_factory=dict)
+    message: str = ""
+    has_no_match: bool = False
+
+
+class PaletteController(QObject):
+    """Search records and actions; emit ``changed`` when the same text may give other results."""
+
+    changed = Signal()
+
+    def __init__(self, context: UiContext, palette: QWidget, menus: Menus) -> None:
+        super().__init__(palette)
+        self._context, self._palette, self._menus = context, palette, menus
+        self._search = context.opened.search
+        self._dynamic = DynamicPaletteActions()
+        self._menu: QMenu | None = None
+        self._record_actions: tuple[PaletteAction, ...] = ()
+        self._actions = collect_palette_actions(menus, self._dynamic)
+        self._job: Job | None = None
+        self._is_index_stale = False
+        self._pending_documents = 0
+        self.is_indexing = False  # tables only: documents may take minutes and are not waited for
+        self._dynamic_query = LiveQuery(palette, context, load_dynamic_actions, self._on_dynamic_loaded)
+        context.feed.changed.connect(self._on_data_changed)
+
+    @property
+    def status_text(self) -> str:
+        """Return a message on the documents still to index, or an empty string."""
+        if self._pending_documents:
+            return ngettext(
+                "Documents: {count} still to read", "Documents: {count} still to read", self._pending_documents
+            )
+        return ""
+
+    def build_results(self, text: str, group: SearchGroup | None) -> PaletteResults:
+        """Build the palette's results for a text, expanding ``group`` if it has any.
+
+        An empty text gives the recent records and frequent actions.
+        """
+        query = parse_search_query(text)
+        if not query.terms:
+            uses = self._context.settings.ui.get(_USES_SETTING) or {}
+            recent = tuple(PaletteItem(result, query, MatchQuality.IS) for result in self._search.recent_results())
+            frequent = tuple(
+                PaletteItem(action, query, MatchQuality.IS) for action in list_frequent_actions(self._actions, uses)
+            )
+            return PaletteResults(
+                PaletteResultsLayout(
+                    [
+                        part
+                        for part in (PaletteSection(_("Lately"), recent), PaletteSection(_("Often"), frequent))
+                        if part.hits
+                    ]
+                )
+            )
+        actions = match_palette_actions(self._actions, query)
+        results = self._search.search_index(text, allow_correction=not (actions or self.is_indexing))
+        if not (actions or results.sections or self.is_indexing) and (
+            corrected := correct_action_query(self._actions, query)
+        ):
+            results = SearchResults(query=corrected, corrected_text=corrected.text)
+        actions = match_palette_actions(self._actions, results.query) if results.corrected_text else actions
+        parts = build_palette_sections(results, actions, RESULTS_PER_GROUP)
+        if not parts:
+            return (
+                PaletteResults(PaletteResultsLayout(()), message=_("Searching…"))
+                if self.is_indexing
+                else self._build_no_match_results(text)
+            )
+        counts = {part.group: part.count for part in parts if part.group is not None}
+        message = (
+            _("No “{typed}”. Here is “{other}”.", typed=text.strip(), other=results.corrected_text)
+            if results.corrected_text
+            else ""
+        )
+        if group in counts:
+            expanded = self._search.search_index(
+                results.query.text, group=group, limit=_MAX_GROUP_RESULTS, allow_correction=False
+            )
+            parts = build_palette_sections(
+                expanded, actions if group is SearchGroup.ACTIONS else (), _MAX_GROUP_RESULTS
+            )
+        return PaletteResults(PaletteResultsLayout(parts, has_see_all=group not in counts), counts, message)
+
+    def _build_no_match_results(self, text: str) -> PaletteResults:
+        message = _(
+            "Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
+            " documents.",
+            text=text.strip(),
+        )
+        typed = text.strip()
+        new_member = (
+            NewMemberRoute(phone=typed) if parse_search_query(text).phone_digits else NewMemberRoute(name=typed)
+        )
+        actions = (
+            PaletteAction(title=_("Create a member"), detail=typed, icon="plus", route=new_member),
+            PaletteAction(
+                title=_("Create a prospect"),
+                detail=_("Who only asks: neither called for dues nor convened"),
+                icon="plus",
+                route=replace(new_member, is_prospect=True),
+            ),
+            PaletteAction(title=_("Write a note"), detail=_("My tasks"), icon="note", route=NewTaskRoute(typed)),
+        )
+        hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.IS) for action in actions)
+        parts = [] if self._context.opened.store.is_read_only else [PaletteSection("", hits)]
+        return PaletteResults(PaletteResultsLayout(parts), message=message, has_no_match=True)
+
+    def record_use(self, hit: PaletteItem) -> None:
+        """Remember an opened result: a record for this session, an action for this workstation."""
+        if not isinstance(hit.target, PaletteAction):
+            self._search.record_opened(hit.target.entry.route)
+        elif hit.target.key:
+            uses = dict(self._context.settings.ui.get(_USES_SETTING) or {})
+            self._context.settings.ui[_USES_SETTING] = uses | {hit.target.key: uses.get(hit.target.key, 0) + 1}
+
+    def _on_dynamic_loaded(self, dynamic: DynamicPaletteActions) -> None:
+        self._dynamic, self._actions = dynamic, collect_palette_actions(self._menus, dynamic, self._record_actions)
+        self.changed.emit()
+
+    def set_current_record(self, record_menu: tuple[str, QMenu] | None) -> None:
+        """Offer the actions of the current record, given as (name, context menu) or None."""
+        if self._menu is not None and isValid(self._menu):
+            self._menu.deleteLater()
+        self._menu, self._record_actions = (
+            (record_menu[1], tuple(iter_record_actions(*record_menu))) if record_menu else (None, ())
+        )
+        self._actions = collect_palette_actions(self._menus, self._dynamic, self._record_actions)
+
+    # Index maintenance
+
+    def update_index(self) -> None:
+        """Start updating the search index in the background."""
+        self.is_indexing = self._is_index_stale = True
+        if self._job is None:
+            self._start_job()
+
+    def _on_data_changed(self, _changes: object) -> None:
+        if self._palette.isVisible():
+            self.update_index()
+
+    def _start_job(self) -> None:
+        search, is_stale, self._is_index_stale = self._search, self._is_index_stale, False
+
+        def work(progress: Progress) -> int:
+            return search.update_index(progress) if is_stale else search.extract_document_texts(progress, is_all=False)
+
+        self._job = job = act(self._context, work, lane="files", on_done=self._on_job_done, owner=self)
+        job.hide_progress()
+        job.progressed.connect(self.changed)
+        job.failed.connect(self._on_job_aborted)
+        job.cancelled.connect(self._on_job_aborted)
+
+    def _on_job_done(self, pending: int) -> None:
+        self._job, self._pending_documents, self.is_indexing = None, pending, self._is_index_stale
+        if self._context.app is not None and (self._is_index_stale or pending):
+            self._start_job()
+        self.changed.emit()
+
+    def _on_job_aborted(self) -> None:
+        """Reset after a failure, which is already reported; the next opening of the palette retries."""
+        self._job, self._pending_documents, self.is_indexing = None, 0, False
+        self.changed.emit()

@@ -1,0 +1,262 @@
+"""Preview the selected search result: a passage in context, or a briefing on a caller."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QFont, QResizeEvent, QTextBlockFormat, QTextCharFormat, QTextCursor
+from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.routes import MemberRoute
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.ui.labels_and_status_pills import format_minutes_state
+from secretariat.features.search.rows import CallerBriefingLine, SearchEntrySource, SearchResult
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.rules.excerpts import HighlightedText, highlight_matches
+from secretariat.features.search.ui.palette_items import PaletteItem
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.icons import set_icon
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    Avatar,
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+WIDTH = 376
+_MARGIN, _PADDING = 20, 16
+_MAX_FACT_LENGTH = 80  # characters; three lines at most
+_TOP = Qt.AlignmentFlag.AlignTop
+
+
+class SearchPreviewPanel(Panel):
+    """Preview a search result with its action buttons.
+
+    ``follow_up_requested`` carries the decision that followed a passage of the minutes.
+    """
+
+    open_requested = Signal()
+    copy_requested = Signal()
+    note_requested = Signal()
+    follow_up_requested = Signal(object)
+    height_changed = Signal()
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("window", margins=(_MARGIN, 16), spacing=10)
+        self._context = context
+        self._follow_up: SearchResult | None = None
+        self._member: MemberRoute | None = None
+        self._avatar = Avatar("", 48)
+        self.title, self.subtitle, self.pill = label("", "sub", wrap=True), label("", "small", wrap=True), Pill()
+        for widget in (self.title, self.subtitle):
+            widget.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+            widget.setWordWrap(True)  # set again to restore height-for-width after the size policy
+        self.phone, self.email = label(), ElidedLabel()
+        self._by_phone = wrap_layout(row(ThemedIcon("phone"), self.phone, spacing=6))
+        self._by_email = wrap_layout(row(ThemedIcon("mail"), (self.email, 1), spacing=6))
+        self._contact_row = wrap_layout(row(self._by_phone, (self._by_email, 100), None, spacing=16))
+        self.text = QTextEdit()
+        self.text.setProperty("bare", True)
+        self.text.setReadOnly(True)
+        self.text.setLineWrapMode(QTextEdit.LineWrapMode.FixedPixelWidth)
+        self.text.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.text.setAccessibleName(_("Passage"))
+        self.text.document().setDocumentMargin(0)
+        self.text.setMinimumHeight(18)
+        self._card = Panel("card", margins=(_PADDING, 12))
+        self._card.add(self.text)
+        self._facts = column(spacing=9)
+        self.briefing = Panel("card", margins=(_PADDING, 12), spacing=9)
+        facts = Panel("surface", margins=(0,))
+        facts.add(self._facts)
+        self._briefing_scroll = ScrollColumn(facts)  # a long briefing does not fit in a short window
+        self._briefing_scroll.setMinimumHeight(18)
+        self._title = label(_("To know"), "strong")
+        self.briefing.add(self._title, self._briefing_scroll)
+        self.note = button(_("Note the call"), "primary", icon="phone", on=self.note_requested.emit)
+        self.open = button("", "primary", on=self.open_requested.emit)
+        self.copy = button(_("Copy the sentence"), icon="note", on=self.copy_requested.emit)
+        self.follow_up_button = button(
+            "", "link", icon="link", on=lambda: self.follow_up_requested.emit(self._follow_up)
+        )
+        for control in (self.text, self.note, self.open, self.copy, self.follow_up_button):
+            control.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        head = row(self._avatar, (column(self.title, self.subtitle, spacing=2), 1), (self.pill, _TOP), spacing=12)
+        self._content = wrap_layout(
+            column(
+                head,
+                self._contact_row,
+                (self._card, 1_000),
+                (self.briefing, 1_000),
+                row(self.note, self.open, self.copy, None),
+                None,
+                row(self.follow_up_button, None),
+                spacing=10,
+            )
+        )
+        self.add(self._content)
+        self._content.hide()
+        self._live = LiveQuery(self, context)
+
+    @property
+    def needed_height(self) -> int:
+        """Return the height needed to show the whole preview at the default width."""
+        inner = self._content.layout()
+        if inner is None or self._content.isHidden():
+            return 0
+        more = sum(
+            widget.maximumHeight() - widget.minimumHeight()
+            for widget in (self.text, self._briefing_scroll)
+            if widget.isVisibleTo(self)
+        )
+        return inner.minimumHeightForWidth(theme.current().px(WIDTH) - 2 * _MARGIN) + more + 32
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit_facts()
+
+    def show_hit(self, hit: PaletteItem | None) -> None:
+        """Preview a palette item, or clear the panel for None."""
+        self._content.setVisible(hit is not None)
+        member = hit.member if hit is not None else None
+        self._load_briefing(member)
+        if hit is None:
+            return
+        result = hit.result
+        entry = result.entry if result is not None else None
+        source = entry.source if entry is not None else SearchEntrySource(hit.title.text, hit.detail.text)
+        self.title.setText(source.title)
+        self.subtitle.setText(source.subtitle)
+        self._show_minutes(source.minutes)
+        self._avatar.set_name(source.title)
+        self._avatar.setVisible(member is not None)
+        phone, email = (result.matched_phone[0], result.entry.email) if result is not None else ("", "")
+        self.phone.setText(phone)
+        self.email.setText(email)
+        for part, text in ((self._by_phone, phone), (self._by_email, email), (self._contact_row, phone + email)):
+            part.setVisible(bool(text))
+        self._show_text(result)
+        may_note = member is not None and not hit.is_greyed and not self._context.opened.store.is_read_only
+        self.note.setVisible(may_note)
+        is_sentence = entry is not None and not entry.title
+        self.copy.setVisible(is_sentence)
+        self.open.setText(_("Open the record") if member else _("Open at this place") if is_sentence else _("Open"))
+        theme.set_prop(self.open, kind="secondary" if may_note else "primary")
+        set_icon(self.open, "user" if member else hit.icon)
+        self._follow_up = self._context.opened.search.find_follow_up_decision(result) if result is not None else None
+        self.follow_up_button.setVisible(self._follow_up is not None)
+        if self._follow_up is not None and (day := self._follow_up.entry.day) is not None:
+            text = _(
+                "What came of it: decision of {day}, {state}",
+                day=format_short_day_month(day, self._context.today()),
+                state=self._follow_up.entry.state.lower(),
+            )
+            self.follow_up_button.setText(text)
+        self.height_changed.emit()
+
+    def _show_minutes(self, state: MinutesState | None) -> None:
+        if state is None or state is MinutesState.NONE:
+            self.pill.set_state("")
+        else:
+            self.pill.set_state(
+                format_minutes_state(state), *(("ok", "done") if state in LOCKED_MINUTES else ("warn", "part"))
+            )
+
+    def _show_text(self, result: SearchResult | None) -> None:
+        sentences = (
+            result.context_sentences if result is not None and result.entry.group is not SearchGroup.PEOPLE else ()
+        )
+        heading = result.entry.heading or result.entry.title if result is not None and sentences else ""
+        if result is not None and heading == result.entry.source.title:
+            heading = ""
+        self._card.setVisible(bool(sentences))
+        self.text.clear()
+        cursor, block = QTextCursor(self.text.document()), QTextBlockFormat()
+        block.setLineHeight(130, QTextBlockFormat.LineHeightTypes.ProportionalHeight.value)
+        cursor.setBlockFormat(block)
+        block.setTopMargin(6)
+        for index, line in enumerate(
+            (*([highlight_matches(heading, result.query)] if result and heading else ()), *sentences)
+        ):
+            if index:
+                cursor.insertBlock(block)
+            _insert_highlighted(cursor, line, is_strong=bool(heading) and not index)
+        self._fit_text()
+
+    def _fit_text(self) -> None:
+        width = self.width() if self.isVisible() else theme.current().px(WIDTH)
+        measured = self.text.document().clone()
+        # clone() loses the first block's format
+        QTextCursor(measured).setBlockFormat(self.text.document().firstBlock().blockFormat())
+        measured.setDefaultFont(theme.current().font("body"))
+        # Always reserve the scroll bar's width, or its appearance would wrap a line and keep it visible.
+        text_width = width - 2 * (_MARGIN + _PADDING + 2) - self.text.verticalScrollBar().sizeHint().width()
+        self.text.setLineWrapColumnOrWidth(text_width)
+        measured.setTextWidth(text_width)
+        self.text.setMaximumHeight(max(18, int(measured.size().height()) + 2))
+        self._card.setMaximumHeight(self.text.maximumHeight() + 26)
+
+    def _load_briefing(self, member: MemberRoute | None) -> None:
+        if member != self._member:
+            self._member = member
+            self.briefing.hide()  # never show the previous caller's briefing under this name
+            if member is None:
+                self._live.clear()
+            else:
+                self._live.set_query(
+                    lambda app: app.search.caller_briefing(member.party_id, member.person_id), self._show_facts
+                )
+        elif member is None:
+            self.briefing.hide()
+
+    def _show_facts(self, facts: Sequence[CallerBriefingLine]) -> None:
+        clear_layout(self._facts)
+        for fact in facts:
+            self._facts.addWidget(_build_fact_row(fact))
+        show_added_widgets(self._facts)
+        self.briefing.setVisible(bool(facts))
+        self._fit_facts()
+        self.height_changed.emit()
+
+    def _fit_facts(self) -> None:
+        text_width = (
+            self.width() - 2 * (_MARGIN + _PADDING + 2) - self._briefing_scroll.verticalScrollBar().sizeHint().width()
+        )
+        self._briefing_scroll.setMaximumHeight(max(18, self._facts.heightForWidth(text_width)))
+        self.briefing.setMaximumHeight(self._briefing_scroll.maximumHeight() + self._title.sizeHint().height() + 35)
+
+
+def _build_fact_row(fact: CallerBriefingLine) -> QWidget:
+    text_label = label(
+        fact.text if len(fact.text) <= _MAX_FACT_LENGTH else f"{fact.text[:_MAX_FACT_LENGTH]}…", wrap=True
+    )
+    text_label.setMinimumWidth(40)  # a long word must not widen the panel
+    return wrap_layout(
+        row((ThemedIcon(fact.icon, fact.tone), _TOP), (text_label, 1), (label(fact.when, "small"), _TOP), spacing=10)
+    )
+
+
+def _insert_highlighted(cursor: QTextCursor, highlighted: HighlightedText, *, is_strong: bool) -> None:
+    plain, match_format = QTextCharFormat(), QTextCharFormat()
+    plain.setFontWeight(QFont.Weight.DemiBold if is_strong else QFont.Weight.Normal)
+    match_format.setFontWeight(QFont.Weight.DemiBold)
+    match_format.setBackground(theme.current().color("warn_soft"))
+    position = 0
+    for start, end in highlighted.marks:
+        cursor.insertText(highlighted.text[position:start], plain)
+        cursor.insertText(highlighted.text[start:end], match_format)
+        position = end
+    cursor.insertText(highlighted.text[position:], plain)

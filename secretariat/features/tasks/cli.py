@@ -1,0 +1,149 @@
+"""Define the task and note commands: tasks, with add, done, remove; notes add, keep, journal."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_positive_int
+from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.dues.cli.dues import find_member_id
+from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS
+
+
+def add_commands(commands: Any) -> None:
+    """Register ``tasks``, ``notes`` and their subcommands."""
+    list_parser = add_command(commands, "tasks", list_tasks, _("what is left to do, the earliest first"), has_json=True)
+    list_parser.add_argument("--all", action="store_true", help=_("those of colleagues too"))
+    list_parser.add_argument("--done", action="store_true", help=_("those that are done instead"))
+    list_parser.add_argument("--member", default="", metavar="NUMBER")
+    tasks = list_parser.add_subparsers(dest="action")
+    add_parser = add_command(
+        tasks, "add", add_task, _("add a task; a day that its words name is its own"), has_json=True
+    )
+    add_parser.add_argument("text", metavar="TEXT")
+    add_parser.add_argument("--member", default="", metavar="NUMBER")
+    add_parser.add_argument("--due", default="", metavar="DATE")
+    add_parser.add_argument("--for", dest="assignee", metavar="NAME", help=_("a colleague; empty for everybody"))
+    for name, run, help_text in (("done", finish_task, _("tick a task")), ("remove", remove_task, _("remove a task"))):
+        add_command(tasks, name, run, help_text, has_json=True).add_argument("id", type=parse_positive_int, metavar="N")
+
+    notes = add_command_group(commands, "notes", _("what is noted and kept with a member"))
+    note_parser = add_command(
+        notes, "add", add_note, _("note something, with the tasks that it speaks of"), has_json=True
+    )
+    keep_parser = add_command(
+        notes, "keep", attach_member_files, _("keep files or e-mails with a member"), has_json=True
+    )
+    journal_parser = add_command(
+        notes, "journal", show_member_journal, _("all that happened to a member, the latest first"), has_json=True
+    )
+    for parser in (note_parser, keep_parser, journal_parser):
+        parser.add_argument("member", metavar="NUMBER")
+    note_parser.add_argument("text", metavar="TEXT")
+    note_parser.add_argument("--kind", choices=[*map(str, EDITABLE_NOTE_KINDS)], default="note")
+    note_parser.add_argument("--no-task", action="store_true", help=_("make no task of it"))
+    keep_parser.add_argument("files", nargs="+", type=Path, metavar="FILE")
+
+
+def list_tasks(context: CommandContext, arguments: Any) -> None:
+    """Print tasks, earliest first; by default the current user's open ones."""
+    app = context.app
+    all_tasks = app.notes.tasks(
+        find_member_id(app, arguments.member) if arguments.member else None, done=arguments.done
+    )
+    rows = [row for row in all_tasks if arguments.all or row.is_assigned_to(app.store.actor)]
+    if arguments.json:
+        echo_json_rows(rows, "id text member=party due_on assignee author done_at")
+    elif not rows:
+        echo(_("No task."))
+    else:
+        echo_table(
+            (_("No."), _("By when"), _("Task"), _("Member"), _("For whom")),
+            [(row.id, row.due_on and format_short_date(row.due_on), row.text, row.party, row.assignee) for row in rows],
+        )
+
+
+def add_task(context: CommandContext, arguments: Any) -> None:
+    """Create a task. Without ``--due``, a date mentioned in its text becomes the due date."""
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.features.tasks.commands import SaveTask
+    from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
+
+    app, today = context.app, context.app.today
+    text, due_on = split_due_date(arguments.text, today)
+    if arguments.due:
+        text, due_on = arguments.text, parse_date(arguments.due, DateTense.COMING, today)
+    task_id = app.notes.save_task(
+        SaveTask(
+            party_id=find_member_id(app, arguments.member) if arguments.member else None,
+            text=text,
+            due_on=due_on,
+            assignee=app.store.actor if arguments.assignee is None else arguments.assignee,
+        )
+    )
+    if arguments.json:
+        echo_json({"id": task_id, "text": text, "due_on": due_on})
+    else:
+        echo(_("Task {number} recorded", number=task_id) + (f" · {format_short_date(due_on)}" if due_on else ""))
+
+
+def finish_task(context: CommandContext, arguments: Any) -> None:
+    """Mark an open task as done."""
+    context.app.notes.finish_task(_require_open_task(context, arguments.id))
+    _echo_result(context, arguments, {"id": arguments.id})
+
+
+def remove_task(context: CommandContext, arguments: Any) -> None:
+    """Delete an open task."""
+    context.app.notes.remove_task(_require_open_task(context, arguments.id))
+    _echo_result(context, arguments, {"id": arguments.id})
+
+
+def add_note(context: CommandContext, arguments: Any) -> None:
+    """Add a note to a member and create the tasks detected in its text."""
+    from secretariat.features.tasks.commands import AddNote, SaveTask
+    from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks
+    from secretariat.features.tasks.task_text import format_task_preview
+
+    app, party_id = context.app, find_member_id(context.app, arguments.member)
+    detected_tasks = (
+        () if arguments.no_task else extract_tasks(arguments.text, app.today, app.members.member(party_id).name)
+    )
+    tasks = tuple(SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor) for task in detected_tasks)
+    note_id = app.notes.add_note(AddNote(party_id=party_id, text=arguments.text, kind=arguments.kind, tasks=tasks))
+    _echo_result(context, arguments, {"id": note_id, "tasks": detected_tasks})
+    for task in () if arguments.json else detected_tasks:
+        echo(format_task_preview(task, app.today))
+
+
+def attach_member_files(context: CommandContext, arguments: Any) -> None:
+    """Attach files or e-mails to a member."""
+    ids = context.app.notes.attach_files(find_member_id(context.app, arguments.member), arguments.files)
+    _echo_result(context, arguments, {"kept": len(ids)})
+
+
+def show_member_journal(context: CommandContext, arguments: Any) -> None:
+    """Print a member's activity history, newest first."""
+    lines = context.app.overview.load_record(find_member_id(context.app, arguments.member)).journal
+    if arguments.json:
+        echo_json_rows(lines, "on topic title detail text")
+    else:
+        rows = [(line.on and format_short_date(line.on), line.title, line.detail) for line in lines]
+        echo_table((_("Date"), _("Subject"), _("Details")), rows)
+
+
+def _require_open_task(context: CommandContext, task_id: int) -> int:
+    if task_id not in (task.id for task in context.app.notes.tasks()):
+        raise NotFoundError(N_("No task {number} is left to do: look at “tasks --all”."), number=task_id)
+    return task_id
+
+
+def _echo_result(context: CommandContext, arguments: Any, content: dict[str, Any]) -> None:
+    if arguments.json:
+        echo_json(content)
+    else:
+        echo(context.app.history(limit=1)[0].label)

@@ -1,0 +1,70 @@
+"""Define the validated commands for notes and tasks."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.tasks.rules import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveTask:
+    """Add a task, or update the task ``id``. An empty ``assignee`` means everybody."""
+
+    id: int | None = None
+    version: int | None = None
+    party_id: int | None = None
+    text: str
+    due_on: date | None = None
+    assignee: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("text", N_("Type what there is to do."))
+        if len(self.text) > MAX_TASK_LENGTH:
+            check.add_error(
+                "text", N_("A task is said in {most} letters: put the rest in a note."), most=MAX_TASK_LENGTH
+            )
+        check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddNote:
+    """Add a note and its ``tasks`` to a party; ``person_id`` is the contact spoken to."""
+
+    party_id: int
+    text: str
+    kind: NoteKind = NoteKind.NOTE
+    person_id: int | None = None
+    tasks: tuple[SaveTask, ...] = ()
+
+    def __post_init__(self) -> None:
+        _check_note(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditNote:
+    """Correct a note, keeping its time and author."""
+
+    id: int
+    version: int
+    text: str
+    kind: NoteKind = NoteKind.NOTE
+    person_id: int | None = None
+
+    def __post_init__(self) -> None:
+        _check_note(self)
+
+
+def _check_note(request: AddNote | EditNote) -> None:
+    check = FieldValidator(request)
+    check.require("text", N_("Type what was said, then note it."))
+    if len(request.text) > MAX_NOTE_LENGTH:
+        check.add_error("text", N_("This is too long for a note: save it as a file, and drop that on the record."))
+    check.parse_choice("kind", NoteKind)
+    check.finish()

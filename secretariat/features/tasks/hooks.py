@@ -1,0 +1,44 @@
+"""Register what the tasks feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.tasks import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.tasks import models
+
+    return [models]
+
+
+@BEFORE_COMMIT.implement(FEATURE)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.tasks.commit_hooks import flag_tasks_on_death
+
+    flag_tasks_on_death(unit)
+
+
+@NOTICES.implement(FEATURE, order=90)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.tasks.commit_hooks import build_notes_notices
+
+    yield from build_notes_notices(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.tasks import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("tasks", "notes"), _add_commands))

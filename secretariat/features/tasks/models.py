@@ -1,0 +1,60 @@
+"""Define the tables of notes, tasks and files attached to parties."""
+
+from datetime import date, datetime
+
+from sqlalchemy import ForeignKey, Text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import EnumType, UtcDateTime
+from secretariat.db.model_base import Record
+from secretariat.features.members.models import DELETE_WITH_PARTY
+from secretariat.features.tasks.rules import NoteKind
+
+
+class Note(Record):
+    """Store a note about a party, with the contact spoken to.
+
+    ``subject`` is the subject of an e-mail, ``promised_on`` the date for which a payment was promised. If several notes
+    are pinned, the latest counts.
+    """
+
+    __tablename__ = "note"
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, default=None)
+    kind: Mapped[NoteKind] = mapped_column(EnumType(NoteKind), default=NoteKind.NOTE)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
+    author: Mapped[str] = mapped_column(default="")
+    subject: Mapped[str] = mapped_column(default="")
+    text: Mapped[str] = mapped_column(Text)
+    promised_on: Mapped[date | None] = mapped_column(default=None)
+    is_pinned: Mapped[bool] = mapped_column(default=False)
+
+
+class Task(Record):
+    """Store a to-do item, optionally about a party. An empty ``assignee`` means everybody."""
+
+    __tablename__ = "task"
+
+    party_id: Mapped[int | None] = mapped_column(
+        ForeignKey("party.id"), index=True, default=None, info=DELETE_WITH_PARTY
+    )
+    note_id: Mapped[int | None] = mapped_column(ForeignKey("note.id"), index=True, default=None)
+    text: Mapped[str]
+    due_on: Mapped[date | None] = mapped_column(default=None)
+    author: Mapped[str] = mapped_column(default="")
+    assignee: Mapped[str] = mapped_column(default="")
+    done_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+
+
+class PartyFile(Record):
+    """Link a party to the attachment ``digest``; ``note_id`` is the e-mail note it belongs to."""
+
+    __tablename__ = "party_file"
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
+    note_id: Mapped[int | None] = mapped_column(ForeignKey("note.id"), index=True, default=None)
+    digest: Mapped[str]
+    name: Mapped[str]
+    added_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    author: Mapped[str] = mapped_column(default="")

@@ -1,0 +1,58 @@
+"""Define the read-only rows of notes, tasks and attached files."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from secretariat.core.text_normalization import is_same_name
+from secretariat.features.tasks.rules import NoteKind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PartyNoteRow:
+    """Hold a note; ``person`` is the name of ``person_id``, or empty."""
+
+    id: int
+    version: int
+    party_id: int
+    person_id: int | None
+    person: str
+    kind: NoteKind
+    at: datetime
+    author: str
+    subject: str
+    text: str
+    promised_on: date | None
+    is_pinned: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskRow:
+    """Hold a task; ``party`` is the name of ``party_id``, or empty."""
+
+    id: int
+    version: int
+    party_id: int | None
+    party: str
+    text: str
+    due_on: date | None
+    author: str
+    assignee: str
+    done_at: datetime | None
+
+    def is_assigned_to(self, name: str) -> bool:
+        """Return whether the task is assigned to this person or to everybody."""
+        return not self.assignee.strip() or is_same_name(self.assignee, name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PartyFileRow:
+    """Describe an attached file of ``size`` bytes; ``note_id`` is the e-mail note it belongs to."""
+
+    id: int
+    note_id: int | None
+    name: str
+    size: int
+    added_at: datetime
+    author: str

@@ -1,0 +1,61 @@
+"""Add and update the tasks of a party inside a unit of work."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import is_named_in
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries import resolve_merged_party_id
+from secretariat.features.tasks.commands import SaveTask
+from secretariat.features.tasks.models import Task
+
+
+class ArchivedPartyError(UserError):
+    """Raised when something is added to an archived party."""
+
+
+def load_writable_party(unit: WriteUnit, party_id: int) -> Party:
+    """Load a party to add to, or the party that it was merged into.
+
+    Raises ``ArchivedPartyError`` if it is archived, and a not-found error if it does not exist.
+    """
+    party = unit.get(Party, resolve_merged_party_id(unit.session, party_id))
+    if party.is_archived:
+        raise ArchivedPartyError(N_("“{name}” is archived: bring the record back first."), name=party.name)
+    return party
+
+
+def add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | None]]) -> None:
+    """Add tasks about a party, given as (text, due date), and assign them to the current user.
+
+    Raises ``ValidationError`` if a task is invalid.
+    """
+    for text, due_on in tasks:
+        _add_task(unit, SaveTask(party_id=party_id, text=text, due_on=due_on, assignee=unit.actor))
+
+
+def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
+    """Prefix the open tasks about a deceased person with a request to reconsider them.
+
+    Covers the person's own tasks and those of their organisations that name them. No task is deleted: money may be owed
+    to the heirs, or an answer to the organisation.
+    """
+    name, prefix = unit.get(Party, person_id).name, _("To reconsider after the death:")
+    firms = select(Contact.organisation_id).filter_by(person_id=person_id)
+    open_tasks = select(Task).where(Task.done_at.is_(None), (Task.party_id == person_id) | Task.party_id.in_(firms))
+    for task in unit.session.scalars(open_tasks).all():
+        concerns_person = task.party_id == person_id or is_named_in(name, task.text)
+        if concerns_person and not task.text.startswith(prefix) and task.id not in unit.find_changed_rows(Task, "text"):
+            task.text = f"{prefix} {task.text}"
+    unit.session.flush()
+
+
+def _add_task(unit: WriteUnit, command: SaveTask) -> None:
+    unit.save(Task, None, command, author=unit.actor)

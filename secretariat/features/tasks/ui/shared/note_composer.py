@@ -1,0 +1,393 @@
+"""Type a note: on one line below a member's record, or in a card when the record is enlarged."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import accumulate, dropwhile
+from typing import Any
+
+from PySide6.QtCore import QRect, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QTextCursor
+from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import LogCallRoute
+from secretariat.core.text_normalization import name_key, split_words
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.tasks.commands import AddNote, SaveTask
+from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, NOTE_KIND_STYLES, NoteKind, ParsedTask
+from secretariat.features.tasks.rules.task_extraction_from_notes import (
+    MAX_TASKS_PER_NOTE,
+    TASK_SCAN_LENGTH,
+    extract_tasks,
+)
+from secretariat.features.tasks.task_text import format_task_preview
+from secretariat.ui import theme
+from secretariat.ui.actions import submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    ThemedIcon,
+    button,
+    column,
+    icon_button,
+    label,
+    row,
+    set_layout_spacing,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel
+
+_MAX_LINES = 4
+_ICON_MARGIN, _MARGIN, _MIN_WIDTH_FOR_TIME = 24, 2, 570
+
+
+class NoteTextEdit(QPlainTextEdit):
+    """Grow with the text up to a few lines, and show the shortcut while compact and empty."""
+
+    submitted = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._is_large = False
+        self.setTabChangesFocus(True)
+        self.setAcceptDrops(False)  # dropped files are attached to the record instead
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.document().setDocumentMargin(_MARGIN)
+        self._icon, self._key_cap = ThemedIcon("phone", parent=self), KeyCap("Ctrl+J", parent=self)
+        self.textChanged.connect(self._adjust_height)
+        theme.current().changed.connect(self._adjust_height)
+        self.set_large(False)
+
+    @property
+    def line_count(self) -> int:
+        """Return the number of wrapped lines at the current width, ahead of the document's layout."""
+        bounds, metrics = QRect(0, 0, self.viewport().width() - 2 * _MARGIN, 0), self.fontMetrics()
+        text = f"{self.toPlainText()[:TASK_SCAN_LENGTH]} "
+        height = metrics.boundingRect(bounds, int(Qt.TextFlag.TextWordWrap), text).height()
+        return max(1, round(height / metrics.lineSpacing()))
+
+    def set_large(self, is_large: bool) -> None:
+        """Switch between the card layout and the compact one-line layout."""
+        self._is_large = is_large
+        self._icon.setVisible(not is_large)
+        self.setViewportMargins(0 if is_large else _ICON_MARGIN, 0, 0, 0)
+        self._adjust_height()
+
+    def _adjust_height(self) -> None:
+        look = theme.current()
+        lines = min(self.line_count, _MAX_LINES) * self.fontMetrics().lineSpacing()
+        self.setFixedHeight(max(lines + 18, look.px(44 if self._is_large else 32)))
+        self._key_cap.setVisible(not self._is_large and self.document().isEmpty())
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adjust the height, and align the icon and shortcut hint with the first line."""
+        super().resizeEvent(event)
+        self._adjust_height()
+        size, first = self._key_cap.sizeHint(), min(self.height(), self.fontMetrics().lineSpacing() + 18)
+        self._key_cap.resize(size)
+        self._key_cap.move(self.width() - size.width() - 8, (first - size.height()) // 2)
+        self._icon.move(10, (first - self._icon.height()) // 2)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit on Ctrl+Enter or Ctrl+S, and ignore Enter in an empty note."""
+        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        if is_submit_key(event) or (event.matches(QKeySequence.StandardKey.Save) and not event.isAutoRepeat()):
+            self.submitted.emit()
+        # ignore a second press of the Enter key that led here
+        elif not (is_enter and self.document().isEmpty()):
+            super().keyPressEvent(event)
+
+
+class NoteComposer(Panel):
+    """Compose a note and preview the tasks found in it, keeping one draft per member.
+
+    ``outgrown`` is emitted when the text no longer fits on the compact line.
+    """
+
+    outgrown = Signal()
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("surface", spacing=8)
+        self._context, self.sending = context, FormSubmission(self)
+        self.party_id: int | None = None
+        self._name, self._is_large, self._is_filling = "", False, False
+        self.is_writable = False  # whether anything may be added to the record
+        self._just_saved = False  # suppresses the empty-note error if the shortcut is pressed twice
+        self._contacts: Sequence[ContactRow] = ()
+        self._chosen_person_id: int | None = None  # set by hand or from the caller's number; 0 for nobody
+        self._dismissed_tasks: set[int] = set()  # positions among the tasks found in the text
+        self._previewed_tasks: list[tuple[int, ParsedTask]] = []
+        self.kinds = SegmentedControl(
+            [(kind, _(kind.label), NOTE_KIND_STYLES[kind][0]) for kind in EDITABLE_NOTE_KINDS], name=_("Kind")
+        )
+        self.person = with_accessible_name(ComboField(), _("With whom"), max_width=260)
+        self.text = with_accessible_name(NoteTextEdit(), _("Note a call, a task…"))
+        self.save_button = button(pgettext("verb", "Note"), "primary", icon="check", on=self.submit)
+        self.problem, self._time_label = label("", "small", tone="bad", wrap=True), label("", "small")
+        self._with_label = label(_("with"), "muted")
+        self.tasks = [self._build_task_line(index) for index in range(MAX_TASKS_PER_NOTE)]
+        self._feedback = wrap_layout(column(*(line for line, _label in self.tasks), self.problem, spacing=0))
+        self._send = wrap_layout(row(self.save_button, KeyCap("Ctrl+Enter")))
+        self._head, self._foot = row(self.kinds, self._with_label, (self.person, 100), None, self._time_label), row()
+        self._top, self._bottom = wrap_layout(self._head), wrap_layout(self._foot)
+        self.add(self._top, self.text, self._bottom)
+        self.text.submitted.connect(self.submit)
+        self.text.textChanged.connect(self._on_text_changed)
+        self.kinds.chosen.connect(self._on_changed)
+        self.person.activated.connect(self._choose_person)
+        self.set_large(False)
+
+    def _build_task_line(self, index: int) -> tuple[QWidget, QLabel]:
+        task_label = label("", "small", tone="ok", wrap=True)
+        cross = icon_button("x", _("Make no task of it"), on=lambda: self._dismiss_task(index), compact=True)
+        return wrap_layout(row(ThemedIcon("check", "ok", 14), (task_label, 1), cross, spacing=6)), task_label
+
+    def set_large(self, is_large: bool) -> None:
+        """Switch between the card, with all controls, and the compact layout.
+
+        In the compact layout the controls appear above the text line, so that the line does not move.
+        """
+        self._is_large = is_large
+        set_prop(self, panel="card" if is_large else "surface")
+        set_layout_spacing(self.content, *((14, 12) if is_large else (16, 12)), spacing=8)
+        if is_large:
+            self._foot.addWidget(self._feedback, 1)
+            self._foot.addWidget(self._send, 0, Qt.AlignmentFlag.AlignTop)
+        else:
+            self.content.insertWidget(0, self._feedback)
+            self._head.addWidget(self._send)
+        for part in (self.kinds, self._bottom):
+            part.setVisible(is_large)
+        self._send.show()
+        self.text.set_large(is_large)
+        self._update_preview()
+
+    def set_party(self, party_id: int | None, name: str = "", *, is_archived: bool = False) -> None:
+        """Switch to another party and load its draft; its contacts are set separately."""
+        self._name, is_read_only = name, self._context.opened.store.is_read_only
+        disabled_reason = (
+            _("Record archived") if is_archived else _("This copy can only be read") if is_read_only else ""
+        )
+        self.text.setPlaceholderText(disabled_reason or _("Note a call, a task…"))
+        self.is_writable = party_id is not None and not disabled_reason
+        self.setEnabled(self.is_writable)
+        if party_id != self.party_id:
+            self.party_id, self._contacts = party_id, ()
+            self.person.set_options(())
+            self._load_draft(self._context.drafts.get(self._get_draft_key(party_id)) or {})
+
+    def move_merged_drafts(self, survivors: Mapping[int, int]) -> None:
+        """Append the note drafts of merged parties to those of the surviving parties.
+
+        ``survivors`` maps each absorbed party id to the id of its survivor.
+        """
+        drafts = self._context.drafts
+        for absorbed_id, kept_id in survivors.items():
+            draft = drafts.get(self._get_draft_key(absorbed_id))
+            if draft is None or (absorbed_id == self.party_id and self.sending.job is not None):
+                continue
+            if survivor_draft := drafts.get(self._get_draft_key(kept_id)):
+                draft = survivor_draft | {"text": f"{survivor_draft['text']}\n{draft['text']}"}
+            draft["person_id"] = survivors.get(draft.get("person_id", 0), draft.get("person_id"))
+            drafts.save(self._get_draft_key(kept_id), draft)
+            drafts.discard(self._get_draft_key(absorbed_id))
+            if kept_id == self.party_id:
+                self._load_draft(draft)
+
+    def warn_of_unsaved_note(self, party_id: int) -> None:
+        """Warn of an unsaved note when switching to another party, and offer to resume it."""
+        previous_id, context = self.party_id, self._context
+        if (
+            previous_id is not None
+            and previous_id != party_id
+            and self.sending.job is None
+            and self.text.toPlainText().strip()
+        ):
+            context.notify(
+                _("What you typed for {name} is kept, but not noted yet.", name=self._name),
+                action=_("Resume"),
+                on_action=lambda: context.go_to(LogCallRoute(previous_id)),
+            )
+
+    def set_contacts(self, contacts: Sequence[ContactRow]) -> None:
+        """Set the contacts offered as the person spoken to."""
+        self._contacts = contacts
+        self.person.set_options([(0, _("whom?")), *((contact.person_id, contact.name) for contact in contacts)])
+        self._update_preview()
+
+    def set_caller(self, person_id: int | None) -> None:
+        """Select the contact identified as the caller; None changes nothing."""
+        if person_id is not None:
+            self._chosen_person_id = person_id
+            self._update_preview()
+
+    def take_focus(self) -> None:
+        """Focus the text field with the cursor at the end."""
+        self.text.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self.text.moveCursor(QTextCursor.MoveOperation.End)
+
+    def submit(self) -> None:
+        """Save the note with the previewed tasks."""
+        if self.party_id is None:
+            return
+        app, party_id, typed = self._context.opened, self.party_id, self.text.toPlainText()
+        tasks = (
+            SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor)
+            for _rank, task in self._previewed_tasks
+        )
+        try:
+            command = AddNote(
+                party_id=party_id,
+                text=typed,
+                kind=NoteKind(self.kinds.current()),
+                tasks=tuple(tasks),
+                person_id=self.person.value() or (None if self._contacts else self._chosen_person_id or None),
+            )
+        except UserError as error:
+            if self.sending.job is None and not self._just_saved:
+                self._show_error(error)
+            return
+        drafts, name = self._context.drafts, self._get_draft_key(party_id)
+        self.sending.forget_draft = lambda: drafts.discard(name)
+        submit_form_command(
+            self._context,
+            self,
+            command,
+            app.notes.add_note,
+            on_done=lambda _id: self._on_saved(party_id, typed),
+            on_refused=self._show_error,
+            owner=self,
+        )
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show the time only when the composer is enlarged and wide enough."""
+        super().resizeEvent(event)
+        self._time_label.setVisible(self._is_large and self.width() >= theme.current().px(_MIN_WIDTH_FOR_TIME))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the note on Ctrl+Enter."""
+        if is_submit_key(event):
+            self.submit()
+        else:
+            super().keyPressEvent(event)
+
+    def _on_saved(self, party_id: int, sent: str) -> None:
+        """Clear the saved text, keeping anything typed during the save."""
+        self._context.drafts.discard(self._get_draft_key(party_id))
+        if party_id == self.party_id:
+            has_focus = self.isAncestorOf(self.window().focusWidget() or self.window())
+            self._load_draft({"text": self.text.toPlainText().removeprefix(sent)})
+            self._on_changed()
+            self._just_saved = True
+            if has_focus:
+                self.take_focus()
+
+    def _show_error(self, error: UserError) -> None:
+        self.problem.setText(str(next(iter(error.errors.values())) if isinstance(error, ValidationError) else error))
+        self.take_focus()
+        self._update_preview()
+
+    def _load_draft(self, draft: dict[str, Any]) -> None:
+        self._is_filling = True
+        self.text.setPlainText(str(draft.get("text", "")))
+        self.text.moveCursor(QTextCursor.MoveOperation.End)
+        self.kinds.choose(draft.get("kind", NoteKind.CALL))
+        self._chosen_person_id, self._dismissed_tasks = draft.get("person_id"), set(draft.get("left_out", ()))
+        self._is_filling = self._just_saved = False
+        self.problem.clear()
+        self._update_preview()
+
+    def _on_text_changed(self) -> None:
+        if self._is_filling:
+            return
+        if self.text.document().isEmpty():
+            self._dismissed_tasks.clear()
+        self._on_changed()
+        if not self._is_large and self.text.line_count > 1:
+            self.outgrown.emit()
+
+    def _choose_person(self) -> None:
+        self._chosen_person_id = self.person.value()
+        self._on_changed()
+
+    def _dismiss_task(self, index: int) -> None:
+        self._dismissed_tasks |= {rank for rank, _task in self._previewed_tasks[index : index + 1]}
+        self.take_focus()
+        self._on_changed()
+
+    def _on_changed(self, *_args: object) -> None:
+        if self._is_filling:
+            return
+        drafts, name, text = self._context.drafts, self._get_draft_key(self.party_id), self.text.toPlainText()
+        if text.strip():
+            drafts.save(
+                name,
+                {
+                    "text": text,
+                    "kind": str(self.kinds.current()),
+                    "person_id": self._chosen_person_id,
+                    "left_out": sorted(self._dismissed_tasks),
+                },
+            )
+        else:
+            drafts.discard(name)
+        self._just_saved = False
+        self.problem.clear()
+        self._update_preview()
+
+    def _update_preview(self) -> None:
+        """Show the contact, tasks and time that would be saved."""
+        text, context = self.text.toPlainText(), self._context
+        person = self._guess_contact(text)
+        self.person.set_value(person.person_id if person else 0)
+        parsed_tasks = extract_tasks(text[:TASK_SCAN_LENGTH], context.today(), person.name if person else self._name)
+        self._previewed_tasks = [
+            (rank, task) for rank, task in enumerate(parsed_tasks) if rank not in self._dismissed_tasks
+        ][:MAX_TASKS_PER_NOTE]
+        for index, (line, task_label) in enumerate(self.tasks):
+            line.setVisible(index < len(self._previewed_tasks))
+            task_label.setText(
+                format_task_preview(self._previewed_tasks[index][1], context.today())
+                if index < len(self._previewed_tasks)
+                else ""
+            )
+        self.problem.setVisible(bool(self.problem.text()))
+        self._feedback.setVisible(self._is_large or bool(self._previewed_tasks or self.problem.text()))
+        self._top.setVisible(self._is_large or bool(text))
+        for part in (self._with_label, self.person):
+            part.setVisible(bool(self._contacts))
+        self._time_label.setText(
+            locale_formatting.format_time(context.to_local_time(context.opened.clock.now()).time()) if text else ""
+        )
+
+    def _guess_contact(self, text: str) -> ContactRow | None:
+        """Return the chosen contact, else the one whose name starts the note, or None.
+
+        A call or an appointment defaults to the party's only contact.
+        """
+        if self._chosen_person_id is not None:
+            return next((contact for contact in self._contacts if contact.person_id == self._chosen_person_id), None)
+        first_words = split_words(text[:60])
+        without_title = dropwhile(("m", "mme", "monsieur", "madame").__contains__, first_words)
+        prefixes = {*accumulate(first_words), *accumulate(without_title)}  # the « M » of « M’Bappé » is not a title
+        matches = [
+            contact
+            for contact in self._contacts
+            if prefixes & {name_key(contact.first_name), name_key(contact.last_name)}
+        ]
+        if not matches and self.kinds.current() != NoteKind.NOTE:
+            matches = list(self._contacts)
+        return matches[0] if len(matches) == 1 else None
+
+    @staticmethod
+    def _get_draft_key(party_id: int | None) -> str:
+        return f"note:new:{party_id}"

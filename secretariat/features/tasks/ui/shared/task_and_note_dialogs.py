@@ -1,0 +1,173 @@
+"""Open the dialogs that edit a task or a note."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from PySide6.QtCore import QSize, QTimer, Signal
+from PySide6.QtGui import QTextCursor
+from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rows import MemberDetail
+from secretariat.features.tasks.commands import EditNote, SaveTask
+from secretariat.features.tasks.rows import PartyNoteRow, TaskRow
+from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, ParsedTask, find_colleague
+from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
+from secretariat.features.tasks.task_text import format_task_preview
+from secretariat.ui.actions import act
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class ColleagueField(QComboBox):
+    """Choose or type the assignee of a task; an empty value means everybody."""
+
+    value_changed = Signal(str)
+
+    def __init__(self, colleagues: Sequence[str]) -> None:
+        super().__init__()
+        self.setEditable(True)
+        self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
+        self.addItems([*colleagues, _("Everybody")])
+        self.setCompleter(make_completer(colleagues, self, _("For whom")))
+        self.editTextChanged.connect(self.value_changed)
+
+    def value(self) -> str:
+        return "" if self.currentText() == _("Everybody") else self.currentText().strip()
+
+    def set_value(self, name: str | None) -> None:
+        """Show the colleague's name, or "Everybody" if there is none."""
+        self.setCurrentIndex(self.findText(name or _("Everybody")))
+        self.setEditText(name or _("Everybody"))
+
+
+def open_task_dialog(
+    page: Page, colleagues: Sequence[str], task: TaskRow | None, party: tuple[int, str] | None, text: str
+) -> FormDialog:
+    """Open a dialog to edit a task, or to create one from ``text`` if ``task`` is None.
+
+    ``party`` is the (id, name) that a new task is about. While the due date is empty, a date found in the text is
+    suggested.
+    """
+    context = page.context
+    form = FormWidget()
+    app, today = context.opened, context.today()
+    day = DateEdit(DateTense.COMING, today=lambda: today)
+    party_id, name = (task.party_id, task.party) if task else party or (None, "")
+    colleagues = tuple(filter(None, dict.fromkeys((app.store.actor, *colleagues))))
+
+    def parse_task(values: dict[str, Any]) -> ParsedTask:
+        if task is None and not day.text().strip():
+            return ParsedTask(*split_due_date(values["text"], today))
+        return ParsedTask(values["text"], values["due_on"])
+
+    def preview_task(_text: str) -> tuple[str, str] | None:
+        parsed = parse_task(form.values())
+        return ("ok", format_task_preview(parsed, today)) if parsed.due_on != form.value("due_on") else None
+
+    def check_assignee(typed: str) -> tuple[str, str] | None:
+        if colleague := find_colleague(typed, colleagues):
+            return None if colleague == typed else ("ok", colleague)
+        return "warning", _("Nobody works in this file under this name: tell them yourself.")
+
+    def build_command(values: dict[str, Any]) -> SaveTask:
+        parsed = parse_task(values)
+        return SaveTask(
+            id=task.id if task else None,
+            version=task.version if task else None,
+            party_id=party_id,
+            text=parsed.text,
+            due_on=parsed.due_on,
+            assignee=values["assignee"],
+        )
+
+    form.add(
+        "text",
+        _("What there is to do"),
+        text_edit := QLineEdit(),
+        required=True,
+        check=preview_task,
+        missing=_("Type what there is to do."),
+    )
+    form.add("due_on", _("By when"), day, 5)
+    form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=check_assignee)
+    form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Change the task") if task else _("New task"),
+        subtitle=name,
+        verb=_("Save"),
+        make=build_command,
+        send=app.notes.save_task,
+        size=QSize(600, 330),
+        draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
+    )
+    if task is not None:
+
+        def remove() -> None:
+            act(context, lambda _progress: app.notes.remove_task(task.id), on_done=dialog.finish, owner=dialog)
+
+        dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
+    dialog.begin(
+        {"text": task.text, "due_on": task.due_on, "assignee": task.assignee}
+        if task
+        else {"text": text, "assignee": app.store.actor}
+    )
+    form.focus("text")
+    if text:  # deselect prefilled text (a caller's number), or the first key would erase it
+        QTimer.singleShot(0, text_edit, lambda: text_edit.end(False))
+    if text:
+        form.validate("text")
+    return dialog
+
+
+def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None) -> FormDialog:
+    """Open a dialog to edit a note, or the member's free-text notes field if ``note`` is None."""
+    app, text = page.context.opened, QPlainTextEdit()
+    form = FormWidget()
+    if note is None:
+        form.add("notes", _("Notes"), text)
+        dialog = FormDialog(
+            page,
+            form,
+            title=_("Notes of the record"),
+            subtitle=detail.name,
+            verb=_("Save"),
+            size=QSize(640, 380),
+            make=lambda values: EditMember(party_id=detail.id, version=detail.version, **values),
+            send=app.members.edit_member,
+            draft_name=f"notes:{detail.id}",
+        )
+        dialog.begin({"notes": detail.notes})
+    else:
+        people = {None: NOTHING} | {contact.person_id: contact.name for contact in detail.contacts}
+        people |= {note.person_id: note.person} if note.person_id else {}
+        form.add("text", _("What was said"), text, required=True)
+        form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS]), 5)
+        form.add("person_id", _("With whom"), ComboField([*people.items()]), 7)
+        dialog = FormDialog(
+            page,
+            form,
+            title=_("Change the note"),
+            subtitle=detail.name,
+            verb=_("Save"),
+            size=QSize(640, 420),
+            make=lambda values: EditNote(id=note.id, version=note.version, **values),
+            send=app.notes.edit_note,
+            draft_name=f"note:{note.id}",
+        )
+        dialog.begin({"text": note.text, "kind": note.kind, "person_id": note.person_id})
+    text.setFocus()
+    text.moveCursor(QTextCursor.MoveOperation.End)
+    return dialog

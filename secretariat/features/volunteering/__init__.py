@@ -1,0 +1,12 @@
+"""Follow commissions and clubs, and record volunteer hours."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("committees", "events", "members"),
+    is_optional=True,
+    title=N_("Commissions and volunteer hours"),
+    summary=N_("Follow your commissions and count the hours given by volunteers."),
+)

@@ -1,0 +1,113 @@
+"""Create the demo volunteer hours, and a group of three related members."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from random import Random
+from typing import Any
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.event_and_assembly_dates import iter_monthly_dates
+from secretariat.features.committees.commands import SaveHours, SetHourRate
+from secretariat.features.committees.demo import DemoBoard
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.events.commands import BulkEvent
+from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules import State
+from secretariat.features.recurrence.rules import NthWeekday
+
+_SEED = 53
+# By kind of event: (task, number of volunteers, minutes each).
+_EVENT_TASKS = {
+    EventKind.BREAKFAST: ("Témoignage à un petit déjeuner", 1, 180),
+    EventKind.WORKSHOP: ("Animation d’un atelier", 2, 300),
+    EventKind.CONFERENCE: ("Accueil d’une conférence", 3, 180),
+    EventKind.WEBINAR: ("Animation d’un webinaire", 1, 240),
+    EventKind.VISIT: ("Organisation d’une visite", 1, 240),
+    EventKind.FAIR: ("Tenue du stand au salon", 10, 480),
+}
+# Monthly duties: (board seat, committee, task, day of the month, approximate minutes).
+_DUTIES = (
+    (0, CommitteeKind.BUREAU, "Rendez-vous avec les financeurs", NthWeekday(1, 0), 420),
+    (0, CommitteeKind.BUREAU, "Point avec l’équipe", NthWeekday(3, 4), 180),
+    (1, CommitteeKind.BUREAU, "Visites aux nouveaux adhérents", NthWeekday(2, 2), 420),
+    (2, CommitteeKind.COMMISSION, "Relecture des dossiers de label", NthWeekday(2, 4), 240),
+    (3, CommitteeKind.BOARD, "Interventions dans les écoles", NthWeekday(3, 3), 240),
+    (4, CommitteeKind.BOARD, "Parrainage de jeunes entreprises", NthWeekday(1, 4), 300),
+    (5, CommitteeKind.BUREAU, "Suivi des comptes", NthWeekday(4, 0), 360),
+    (6, CommitteeKind.BUREAU, "Courrier et comptes rendus", NthWeekday(4, 2), 180),
+    (11, CommitteeKind.CLUB, "Préparation du club", NthWeekday(1, 0), 180),
+)
+
+
+def create_demo_hours(
+    services: Any, profile: DemoProfile, board: DemoBoard, events: Mapping[int, BulkEvent], today: date
+) -> None:
+    """Record the volunteer hours that members gave at events and the board gave between meetings."""
+    if profile.currency != "EUR":
+        services.committees.set_hour_rate(SetHourRate(since=date(today.year - 2, 1, 1), amount=Decimal(1_000)))
+    services.committees.add_hours_in_bulk(
+        [*_iter_event_hours(services, events), *_iter_board_hours(profile, board, today)]
+    )
+
+
+def _iter_event_hours(services: Any, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
+    joined = {row.id: row.joined_on for row in services.overview.rows() if row.state is State.ACTIVE}
+    for event_id, event in events.items():
+        day, (task, count, minutes) = event.details.starts_on, _EVENT_TASKS.get(event.details.kind, ("", 0, 0))
+        attendees = [
+            registration
+            for registration in event.registrations
+            if registration.state is RegistrationState.PRESENT and joined.get(registration.organisation_id, day) < day
+        ]
+        for registration in attendees[:count]:
+            yield copy_fields(SaveHours, registration, given_on=day, minutes=minutes, task=task, event_id=event_id)
+
+
+def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> Iterator[SaveHours]:
+    random = Random(_SEED)
+    for year in range(today.year - 2, today.year + 1):
+        for seat, committee_kind, task, rank, minutes in _DUTIES:
+            for day in iter_monthly_dates(profile, rank, year):
+                if day < today:
+                    yield copy_fields(
+                        SaveHours,
+                        board.people[seat],
+                        given_on=day,
+                        task=task,
+                        body_id=board.committees[committee_kind],
+                        minutes=minutes + 30 * random.randint(-2, 2),
+                    )
+
+
+def record_attendance_hours(services: Any, years: range, pending_count: int = 0) -> None:
+    """Record volunteer hours from meeting attendance in the given years.
+
+    Args:
+        pending_count: Number of the last year's latest meetings left for the user to record.
+    """
+    for year in years:
+        occasions = services.presence_hours.occasions(year)
+        if keys := {
+            occasion.key
+            for occasion in (occasions[:-pending_count] if pending_count and year == years[-1] else occasions)
+            if occasion.minutes
+        }:
+            services.presence_hours.record_hours(year, keys)
+
+
+def link_demo_subsidiaries(services: Any, profile: DemoProfile, board_party_ids: set[int]) -> None:
+    """Make two member companies subsidiaries of a third. None of the three sits on the board."""
+    meeting_id = services.meetings.find(services.next_assembly_reference())
+    roll = services.meetings.roll(meeting_id).entries
+    voters = [entry.party_id for entry in roll if entry.may_vote and entry.college == "Entreprises"]
+    parent_id, *subsidiary_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids][-9::3]
+    for party_id in subsidiary_ids:
+        version = services.members.member(party_id).version
+        services.members.edit_member(
+            EditMember(party_id=party_id, version=version, parent_id=parent_id, territory=profile.territory)
+        )

@@ -1,1 +1,0 @@
-"""Track grants from the application to the final payment."""

@@ -1,0 +1,24 @@
+"""Declare the hooks for tables, commits and undo. They run for all features, even those switched off."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from types import ModuleType
+from typing import TYPE_CHECKING
+
+from secretariat.core.registry import Hook
+
+if TYPE_CHECKING:
+    from secretariat.db.unit_of_work import WriteUnit
+
+MODELS: Hook[Callable[[], Iterable[ModuleType]]] = Hook()
+"""Import and return the modules that define the feature's tables."""
+
+BEFORE_COMMIT: Hook[Callable[[WriteUnit], None]] = Hook()
+"""Apply the effects of an action on the feature's own rows, in the same transaction."""
+
+COMMIT_VALIDATORS: Hook[Callable[[WriteUnit], None]] = Hook()
+"""Raise ``UserError`` to reject an action, after all ``BEFORE_COMMIT`` functions have run."""
+
+NOTICES: Hook[Callable[[WriteUnit], Iterable[str]]] = Hook()
+"""Return translated sentences that tell the user about the side effects of an action."""

@@ -1,1 +1,0 @@
-"""Manage the association's mail: templates, outbox and delivery records."""

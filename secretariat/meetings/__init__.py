@@ -1,1 +1,0 @@
-"""Manage meetings: agenda, electoral roll, convocations and minutes."""

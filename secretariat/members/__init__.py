@@ -1,1 +1,0 @@
-"""Manage organisations and persons with their memberships, contacts and history."""

@@ -1,0 +1,1 @@
+"""Talk to mail servers, web sites and phones. Knows no feature."""

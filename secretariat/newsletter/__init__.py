@@ -1,1 +1,0 @@
-"""Generate the weekly newsletter from the association's data, personalised for each reader."""

@@ -1,1 +1,0 @@
-"""Manage the notes, tasks and files attached to members."""

@@ -1,1 +1,0 @@
-"""Manage press and partner contacts, press releases and media coverage."""

@@ -1,1 +1,0 @@
-"""Handle personal data: access, retention, erasure and the register of GDPR requests."""

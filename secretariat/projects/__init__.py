@@ -1,1 +1,0 @@
-"""Manage members' projects that apply for a label awarded by a committee."""

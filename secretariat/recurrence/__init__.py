@@ -1,1 +1,0 @@
-"""Plan future events and meetings by copying or repeating past ones."""

@@ -1,1 +1,0 @@
-"""Report the relations between voting members to the board before an assembly."""

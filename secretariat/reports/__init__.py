@@ -1,1 +1,0 @@
-"""Produce the annual activity report and each member's yearly summary."""

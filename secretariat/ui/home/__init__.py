@@ -1,1 +1,0 @@
-"""Provide the dashboard, the welcome page, file recovery and the help."""

@@ -1,0 +1,158 @@
+"""Provide the master-detail page frame: a list on the left, a record or its form on the right."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from PySide6.QtCore import QPoint
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QMenu, QPushButton, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.routes import MeetingsRoute
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack, row
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_WIDTH, _NARROW_WIDTH, _NARROW_BELOW = 304, 240, 1100
+
+
+class DetailHeading(QWidget):
+    """Show a user-entered title of any length, with a subtitle below and action buttons on the right."""
+
+    def __init__(self, *actions: QWidget, pill: QWidget | None = None) -> None:
+        super().__init__()
+        self.title, self.subtitle = ElidedLabel("", "title"), ElidedLabel("", "small")
+        first = row(self.title, *filter(None, (pill,)), None, spacing=10)
+        self.setLayout(row((column(first, self.subtitle, spacing=2), 1), *actions))
+
+
+class MasterDetailPage(Page):
+    """Show a list beside a detail widget, which a form replaces during editing.
+
+    Subclasses pass both to :meth:`build_layout`.
+    """
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context, self.app = context, context.opened
+        self.editor: RecordEditor | None = None
+        self.side = Panel("surface", margins=(0,), spacing=0)
+        self.back = button(_("Meetings"), "link", icon="back", on=lambda: context.go_to(MeetingsRoute()))
+
+    def build_layout(self, top: Panel, table: RowTableView, detail_widget: QWidget, *links: QPushButton) -> None:
+        """Build the page layout, with ``top`` above the list and ``links`` below it."""
+        self._list, self.right = table, make_stack(detail_widget)
+        table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        table.horizontalHeader().hide()
+        foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)
+        foot.add(row(self.back, None, *links, spacing=4))
+        self.side.add(top, divider_line(), (table, 1), divider_line(), foot)
+        self.side.setFixedWidth(_NARROW_WIDTH)
+        self.setLayout(row(self.side, divider_line(vertical=True), (self.right, 1), spacing=0))
+        self.right.lower()  # a table there comes before the list: it is what is printed and exported
+
+    @property
+    def is_editing(self) -> bool:
+        return self.editor is not None and self.right.currentWidget() is self.editor
+
+    def open_editor(
+        self,
+        form: FormWidget,
+        values: Mapping[str, Any],
+        build_command: Callable[[dict[str, Any]], Any],
+        call: Callable[[Any], Any],
+        *,
+        title: str,
+        subtitle: str = "",
+        draft: str,
+        then: Callable[[Any], Any] | None = None,
+        verb: str = "",
+    ) -> None:
+        """Open a form in place of the detail widget.
+
+        Args:
+            build_command: Builds the command from the form values.
+            call: Service method that runs the command.
+            draft: Name under which unsaved input is stored.
+            then: Called with the result of ``call``.
+            verb: Label of the save button.
+        """
+        if self.editor is not None:
+            self.leave_editor()
+            self.right.removeWidget(self.editor)
+            self.editor.deleteLater()
+        editor = self.editor = RecordEditor(
+            form, build_command, title=title, verb=verb or _("Record"), drafts=self.context.drafts
+        )
+        editor.subtitle.setWordWrap(len(subtitle) > 50)
+
+        def on_done(result: Any) -> None:
+            editor.close_after_save()
+            if then is not None:
+                then(result)
+
+        editor.recorded.connect(lambda command: editor.execute_command(self.context, command, call, on_done))
+        editor.closed.connect(self._on_editor_closed)
+        self.right.addWidget(editor)
+        self.right.setCurrentWidget(editor)
+        editor.begin(values, subtitle=subtitle, draft_name=draft)
+
+    def leave_editor(self) -> bool:
+        """Close the form and keep its input as a draft. Return False if no form is open."""
+        if self.editor is None or not self.is_editing:
+            return False
+        self.editor.close_keeping()
+        return True
+
+    def run_action(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
+        """Run ``work`` in the background and pass its result to ``then``."""
+        act(self.context, lambda _progress: work(), on_done=then, owner=self)
+
+    def get_default_focus_widget(self) -> QWidget:
+        """Return the widget that receives the focus when a form closes."""
+        return self._list
+
+    def activate(self) -> None:
+        """Focus the list, unless a form is being edited."""
+        if not self.is_editing:
+            self._list.setFocus()
+
+    def on_escape(self) -> None:
+        """Handle Escape: close the open form, or else focus the list."""
+        if not self.leave_editor():
+            self._list.setFocus()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [self.side, self.right]
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Narrow the side list when the page is narrow."""
+        super().resizeEvent(event)
+        self.side.setFixedWidth(_NARROW_WIDTH if self.width() < _NARROW_BELOW else _WIDTH)
+
+    def _on_editor_closed(self) -> None:
+        if self.is_editing:
+            list_has_focus = self._list.hasFocus()
+            self.right.setCurrentIndex(0)
+            (self._list if list_has_focus else self.get_default_focus_widget()).setFocus()
+
+
+def build_identity_kwargs(key: str, record: Any) -> dict[str, Any]:
+    """Return the command arguments that identify the edited record: its id under ``key`` and its version.
+
+    Return an empty dict for a new record (None).
+    """
+    return {} if record is None else {key: record.id, "version": record.version}
+
+
+def popup_below(menu: QMenu, anchor: QWidget) -> None:
+    """Open a menu just below the given widget."""
+    menu.popup(anchor.mapToGlobal(QPoint(0, anchor.height() + 4)))

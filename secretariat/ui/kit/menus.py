@@ -1,0 +1,31 @@
+"""Build a menu from groups of items, and open it under its button."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QMenu, QWidget
+
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+
+MenuItem = tuple[str, Callable[[], object], bool]
+"""Menu item: (label, callback, enabled)."""
+
+
+def build_grouped_menu(owner: QWidget, *groups: Sequence[MenuItem]) -> QMenu:
+    """Build a menu from groups of items, with separators between the groups."""
+    menu = PlainMenu(owner)
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    for group in groups:
+        for text, call, is_possible in group:
+            action = menu.addAction(text)
+            action.triggered.connect(lambda _checked=False, call=call: call())
+            action.setEnabled(is_possible)
+        menu.addSeparator()
+    return menu
+
+
+def popup_under_button(menu: QMenu, button: QWidget) -> None:
+    """Open a menu below a button."""
+    menu.popup(button.mapToGlobal(QPoint(0, button.height() + 4)))

@@ -1,0 +1,1 @@
+"""Provide the main window: tabs, menus, settings, help, and the opening and recovery of files."""

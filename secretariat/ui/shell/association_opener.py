@@ -1,0 +1,404 @@
+"""Open, create and close associations in a worker thread, and report failures."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject, QTimer
+from shiboken6 import isValid
+
+from secretariat.core.atomic_write import build_write_error
+from secretariat.core.credentials import save_password
+from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, UserError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.ui.actions import act
+from secretariat.ui.shell.association_summary_loader import (
+    OpenedAssociation,
+    format_file_location_warning,
+    load_association_summary,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.ui.background_jobs import Job
+    from secretariat.ui.shell.database_repair import AlteredFileBanner
+    from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
+
+SUFFIX = ".secretariat"
+MEMBER_LIST_PATTERNS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
+_RARE_LIST_SUFFIXES = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
+
+
+class _PasswordRequiredError(UserError):
+    """Raised when the server's password is missing or wrong."""
+
+
+class _RepairableFileError(UserError):
+    """Raised for a damaged file that can be repaired."""
+
+
+class _FileIsCopyError(UserError):
+    """Raised for a backup or copy of an association used on this computer, which opens read-only."""
+
+
+class AssociationOpener(QObject):
+    """Open, create, restore and close associations on behalf of a window."""
+
+    def __init__(
+        self, window: Any, open_association: Callable[..., Application], new_association: Callable[..., Application]
+    ) -> None:
+        super().__init__(window)
+        self._window = window
+        self.open_with = open_association
+        self.new_with = new_association
+        self._source: Path | None = None  # member list to import once the association is created
+        self._is_new = False  # if set, the statutes dialog opens next
+        self._main: AssociationOpener | None = None
+        self._file_warning: UnsafeLocationBanner | AlteredFileBanner | None = None
+
+    def delegate_to(self, main: AssociationOpener) -> None:
+        """Make this read-only window pass all open and create requests to the main window's opener."""
+        self._main = main
+
+    def _close_if_viewer(self) -> AssociationOpener | None:
+        """Close this window if it only views a copy, and return the main window's opener; else None."""
+        if self._main is not None:
+            self._window.close()
+        return self._main
+
+    def open_at_startup(self, requested: str | None) -> None:
+        """Open the requested or last used association, or show the welcome page if that fails."""
+        target = self._window.settings.choose_startup_target(requested)
+        if target:
+            self.open_target(target).ended.connect(lambda: self._show_welcome_if_failed(target))
+
+    def open_target(self, target: str) -> Job:
+        """Open a database file or server URL. The current association stays open until the new one is ready."""
+        if main := self._close_if_viewer():
+            return main.open_target(target)
+        settings = self._window.settings
+        self._window.overlay.notice.dismiss()
+
+        def work(_progress: Progress) -> OpenedAssociation:
+            from secretariat.db.backup import find_original_database, is_backup
+            from secretariat.db.errors import DamagedFileError, WrongPasswordError
+
+            if (original := find_original_database(Path(target), settings.recent_files)) or is_backup(Path(target)):
+                raise _FileIsCopyError(str(original or ""))
+            try:
+                return load_association_summary(self.open_with(target, settings))
+            except WrongPasswordError as error:
+                raise _PasswordRequiredError(error.message) from error
+            except (DamagedFileError, ReopenRequiredError) as error:
+                from secretariat.db.repair import UNRECOVERABLE_MESSAGE, can_be_repaired
+
+                if not can_be_repaired(Path(target)):
+                    raise UserError(UNRECOVERABLE_MESSAGE, name=Path(target).name) from error
+                raise _RepairableFileError(error.message, **error.values) from error
+
+        def on_error(error: UserError) -> None:
+            from secretariat.ui.dialogs.confirmation_and_password import ask_password
+
+            if isinstance(error, _RepairableFileError):
+                from secretariat.ui.shell.database_repair import offer_repair
+
+                offer_repair(self._window, Path(target))
+            elif isinstance(error, _FileIsCopyError):
+                if self._window.context.app is None and error.message:
+                    self.open_target(error.message)
+                copy = Path(target)
+                banner_text = _("“{name}” is a copy of your association, to be read only", name=copy.name)
+                self.open_read_only_copy(copy, banner_text, is_usable=True)
+            elif not isinstance(error, _PasswordRequiredError):
+                self._show_error(error)
+            elif password := ask_password(self._window, target, str(error)):
+                save_password(target, password)
+                self.open_target(target)
+
+        return act(
+            self._window.context, work, on_done=self._on_opened, on_refused=on_error, title=_("Opening"), owner=self
+        )
+
+    def _show_welcome_if_failed(self, target: str) -> None:
+        """Show the welcome page if nothing is open, and offer the last backup of a missing file."""
+        if self._window.context.app is None:
+            self._window.show_welcome()
+            if target == self._window.settings.last_file and "://" not in target and not os.path.exists(target):
+                from secretariat.ui.shell.missing_database_recovery import report_missing_file
+
+                report_missing_file(self._window, Path(target))
+
+    def choose_file(self) -> None:
+        """Ask for an association file or a member list, and open or import it."""
+        kinds = [
+            (_("What can be opened"), f"*{SUFFIX} {MEMBER_LIST_PATTERNS}"),
+            (_("Secrétariat files"), f"*{SUFFIX}"),
+            (_("Lists of members"), MEMBER_LIST_PATTERNS),
+        ]
+        file = self._window.context.ask_open(self._window, _("Open an association"), kinds)
+        if file is not None:
+            self.open_or_import(file)
+
+    def open_or_import(self, file: Path) -> None:
+        """Handle a file by its type: open an association, read a bounce e-mail or import a member list.
+
+        If no association is open, one is created for the member list.
+        """
+        suffix = file.suffix.casefold()
+        if suffix == SUFFIX:
+            self.open_target(str(file))
+        elif self._window.context.app is not None and suffix in (".eml", ".msg"):
+            from secretariat.features.mail.ui.bounce_and_unsubscribe_import import import_dropped_email
+
+            import_dropped_email(self._window.context, file)
+        elif self._window.context.app is not None:
+            self._window.import_members(file)
+        elif f"*{suffix}" in MEMBER_LIST_PATTERNS.split() or suffix in _RARE_LIST_SUFFIXES:
+            self.create_association(file)
+        else:
+            message = _(
+                "“{name}” is neither an association nor a list of members: choose another file.", name=file.name
+            )
+            self._window.context.notify(message, kind="warning")
+
+    def create_association(self, source: Path | None = None) -> None:
+        """Run the new association wizard, create the file, then import the member list ``source`` if given."""
+        if main := self._close_if_viewer():
+            main.create_association(source)
+            return
+        from secretariat.ui.shell.new_association_wizard import ask_new_association
+
+        answers = ask_new_association(self._window, self._window.context, source)
+        if answers is None:
+            return
+        file, setup = answers
+        self._source, self._is_new = source, True
+        settings = self._window.settings
+        if format_file_location_warning(file):  # the wizard has already warned about this folder
+            from secretariat.ui.shell.unsafe_database_location_banner import dismiss_location_warning
+
+            dismiss_location_warning(settings, str(file))
+
+        def work(_progress: Progress) -> OpenedAssociation:
+            app = self.new_with(str(file), settings)
+            try:
+                setup(app)
+            except BaseException:
+                app.close()
+                Path(file).unlink(missing_ok=True)
+                raise
+            return load_association_summary(app)
+
+        self._run_open_job(work, _("Creating the association"))
+
+    def _run_open_job(self, work: Callable[[Progress], OpenedAssociation], title: str) -> None:
+        act(self._window.context, work, on_done=self._on_opened, on_refused=self._show_error, title=title, owner=self)
+
+    def make_demonstration(self) -> None:
+        """Build the demonstration association in the documents folder and open it."""
+        if main := self._close_if_viewer():
+            main.make_demonstration()
+            return
+        settings = self._window.settings
+
+        def work(progress: Progress) -> OpenedAssociation:
+            from secretariat.demo.build import remove_old_demo
+
+            file = _demonstration_file()
+            try:
+                remove_old_demo(file)
+            except OSError as error:
+                raise build_write_error(error, file) from error
+            app = self.new_with(str(file), settings)
+            try:
+                app.build_demonstration(progress=progress)
+            except BaseException:
+                app.close()
+                file.unlink(missing_ok=True)
+                raise
+            return load_association_summary(app)
+
+        self._run_open_job(work, _("Preparing the demonstration"))
+
+    def open_read_only_copy(self, file: Path, banner_text: str, *, is_usable: bool = False) -> None:
+        """Open a temporary copy of a database in a separate read-only window.
+
+        With ``is_usable``, the user may switch to working in that file.
+        """
+        settings = self._window.settings
+
+        def work(_progress: Progress) -> OpenedAssociation:
+            from secretariat.db.backup import mark_backup_on_damage
+            from secretariat.db.verified_copy import copy_database
+
+            copy = register_temp_path(ensure_private_temp_folder("looks") / file.name)
+            with mark_backup_on_damage(file):
+                copy_database(file, copy, is_checked=False)
+                self.open_with(str(copy), settings).close_without_backup()  # migrates an older file, in the copy only
+            return load_association_summary(self.open_with(str(copy), settings, read_only=True))
+
+        def on_done(opened: OpenedAssociation) -> None:
+            from secretariat.ui.shell.backup_viewer import open_backup_viewer
+
+            open_backup_viewer(self._window, opened, banner_text, file if is_usable else None)
+
+        act(self._window.context, work, on_done=on_done, on_refused=self._show_error, title=_("Opening"), owner=self)
+
+    def restore(self, backup: Path) -> None:
+        """Replace the open database file with a backup, then reopen it."""
+        window = self._window
+        app = window.context.app
+        if app is None or app.store.file is None or app.store.is_read_only:
+            return
+        file = app.store.file
+
+        def work(_progress: Progress) -> Path | SecretariatError:
+            from secretariat.db.backup_restore import restore_backup, stage_backup
+
+            extracted = register_temp_path(ensure_private_temp_folder("looks") / f"restore{SUFFIX}")
+            try:
+                try:
+                    stage_backup(backup, extracted)
+                    # no new backup, which could prune this one; the replaced file is kept anyway
+                    app.close_without_backup()
+                finally:  # if the backup is damaged, the file is backed up now and reopened
+                    with suppress(InfrastructureError):  # a damaged file gets no backup, but is kept
+                        app.close()
+                return restore_backup(extracted, file, now=window.context.to_local_time(app.clock.now())) or file
+            except SecretariatError as error:
+                return error
+            finally:
+                extracted.unlink(missing_ok=True)
+
+        def on_done(replaced: Path | SecretariatError) -> None:
+            self.open_target(str(file))
+            if isinstance(replaced, SecretariatError):
+                window.context.notify(str(replaced), kind="warning")
+            else:
+                window.context.notify(_("Restored; the file it replaces is kept as {name}", name=replaced.name))
+
+        window.leave_association()
+        act(window.context, work, on_done=on_done, title=_("Restoring"), owner=self)
+
+    def refresh_header(self) -> None:
+        """Reload the association's name, time zone and current year, and update the header."""
+        window, app = self._window, self._window.context.app
+        if app is None:
+            return
+
+        def on_done(opened: OpenedAssociation) -> None:
+            window.context.zone = opened.zone
+            window.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
+
+        act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
+
+    def rebuild_pages(self, app: Application, tab: str) -> None:
+        """Rebuild the pages of an open association, after a change of language."""
+        window = self._window
+
+        def on_done(opened: OpenedAssociation) -> None:
+            window.context.zone = opened.zone
+            window.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
+            if tab:
+                window.show_tab(tab)
+
+        act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
+
+    def close_current(self, *, then: Callable[[], Any], failed: Callable[[], Any] | None = None) -> None:
+        """Back up and close the open association after its running jobs, then call ``then``.
+
+        If the backup fails and the user goes back, calls ``failed`` and reopens the association.
+        """
+        window = self._window
+        app = window.context.app
+        if app is None:
+            window.context.runner.close()
+            then()
+            return
+        window.leave_association()
+        self._clear_file_warning()
+        target = app.store.target
+
+        def work(_progress: Progress) -> InfrastructureError | None:
+            try:
+                app.close()
+            except InfrastructureError as fault:
+                return fault
+            return None
+
+        def on_closed(fault: InfrastructureError | None) -> None:
+            if fault is None or window.context.ask(
+                window,
+                _("The backup could not be made"),
+                str(fault),
+                verb=_("Close without a backup"),
+                safe=_("Go back"),
+            ):
+                # Deferred until this job has ended, because closing the window waits for all jobs.
+                QTimer.singleShot(0, then)
+                return
+            if failed is not None:
+                failed()
+            self.open_target(target).ended.connect(lambda: self._show_welcome_if_failed(target))
+
+        act(window.context, work, on_done=on_closed, title=_("Closing and backing up"), owner=self)
+
+    def _on_opened(self, opened: OpenedAssociation) -> None:
+        window = self._window
+        if window.is_closing:  # the window was closed meanwhile, so close the association too
+            act(window.context, lambda _progress: opened.app.close())
+            return
+        previous = window.context.app
+        if previous is not None and previous is not opened.app:
+            act(window.context, lambda _progress: _close_previous(previous), owner=self)
+        window.context.zone = opened.zone
+        window.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
+        self._show_file_warning(opened)
+        source, self._source = self._source, None
+        is_new, self._is_new = self._is_new, False
+        if source is not None:
+            window.import_members(source)
+        elif is_new:
+            window.show_statutes()
+
+    def _show_file_warning(self, opened: OpenedAssociation) -> None:
+        """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""
+        self._clear_file_warning()
+        if opened.app.store.is_altered:
+            from secretariat.ui.shell.database_repair import AlteredFileBanner
+
+            self._file_warning = AlteredFileBanner(self._window)
+        elif opened.location_warning:
+            from secretariat.ui.shell.unsafe_database_location_banner import (
+                UnsafeLocationBanner,
+                is_location_warning_dismissed,
+            )
+
+            if not is_location_warning_dismissed(self._window.settings, opened.app.store.target):
+                self._file_warning = UnsafeLocationBanner(self._window, opened.location_warning)
+
+    def _clear_file_warning(self) -> None:
+        warning, self._file_warning = self._file_warning, None
+        if warning is not None and isValid(warning):
+            warning.dismiss()
+
+    def _show_error(self, error: UserError | InfrastructureError) -> None:
+        self._window.context.notify(str(error), kind="warning")
+
+
+def _close_previous(app: Application) -> None:
+    """Close the association that a newly opened one replaces."""
+    with suppress(ReopenRequiredError):  # the file is gone: already reported, and nothing to back up
+        app.close()
+
+
+def _demonstration_file() -> Path:
+    from secretariat.ui.shell.unsafe_database_location_banner import get_default_database_folder
+
+    return get_default_database_folder() / f"demonstration{SUFFIX}"

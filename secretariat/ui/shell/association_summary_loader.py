@@ -1,0 +1,48 @@
+"""Load the name, year and time zone of a newly opened association, before it is shown."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from secretariat.core.i18n import _
+from secretariat.ui.shell.page_registry import preload_dashboard_modules
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenedAssociation:
+    """Hold an open association and the data for the window's header."""
+
+    app: Application
+    name: str
+    year: str
+    zone: ZoneInfo
+    is_demonstration: bool
+    location_warning: str = ""
+
+
+def load_association_summary(app: Application) -> OpenedAssociation:
+    """Load the association's data for the window's header. Call it in the database thread."""
+    preload_dashboard_modules()
+    detail = app.association.detail()
+    period = app.association.period()
+    return OpenedAssociation(
+        app=app,
+        name=detail.short_name or detail.name,
+        year=_("Year {year}", year=period.label),
+        zone=ZoneInfo(detail.time_zone),
+        is_demonstration=detail.is_demonstration,
+        location_warning=format_file_location_warning(app.store.file),
+    )
+
+
+def format_file_location_warning(file: Path | None) -> str:
+    """Return a warning if the file is in a synchronised or network folder, else an empty string."""
+    from secretariat.ui.shell.unsafe_database_location_banner import format_opened_file_warning
+
+    return format_opened_file_warning(file.resolve()) if file is not None else ""

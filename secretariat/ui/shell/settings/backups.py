@@ -1,0 +1,275 @@
+"""View, restore, copy and mirror the backups of the database file."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core import locale_formatting, unsafe_locations
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.db.backup import Backup
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.shell.backup_status_text import format_backup_time, format_mirror_status
+from secretariat.ui.shell.unsafe_database_location_banner import SUFFIX
+from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
+from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.application.backup_manager import BackupStatus
+
+_SAME_DISK = N_("This copy is on the same disk as your file: make one on a memory stick too.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BackupLine:
+    """Hold one row of the backup list; ``id`` is the backup's path."""
+
+    id: str
+    backup: Backup
+
+
+def _format_backup_time(backup: Backup) -> str:
+    when = format_backup_time(backup.created_at)
+    if backup.is_damaged:
+        return _("{when}, damaged", when=when)
+    return _("{when}, made by hand", when=when) if backup.is_manual else when
+
+
+COLUMNS = (
+    TableColumn(
+        key="at",
+        title=lambda: _("Made on"),
+        text=lambda line: _format_backup_time(line.backup),
+        kind="strong",
+        sort=lambda line: line.backup.created_at,
+        width=250,
+        stretch=1,
+    ),
+    TableColumn(
+        key="members",
+        title=lambda: _("Members"),
+        text=lambda line: locale_formatting.format_number(line.backup.member_count),
+        sort=lambda line: line.backup.member_count,
+        kind="number",
+        width=110,
+    ),
+    TableColumn(
+        key="size",
+        title=lambda: _("Size"),
+        text=lambda line: locale_formatting.format_file_size(line.backup.size),
+        sort=lambda line: line.backup.size,
+        kind="number",
+        width=110,
+    ),
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _BackupsState:
+    backups: tuple[Backup, ...]
+    is_server: bool
+    member_count: int
+    target: str
+    copies: BackupStatus | None
+    latest: dict[int, str]  # labels of the latest actions, by journal entry id
+
+
+class BackupsSection(SettingsSection):
+    """List the backups, made when idle and on closing, of the last 7 days, 4 weeks and 12 months."""
+
+    def __init__(self, context: UiContext, window: Any) -> None:
+        super().__init__(
+            context,
+            window,
+            _("Backups"),
+            _(
+                "What changed is copied while you pause and when the file is closed, then read again whole and "
+                "compared. The last 7 days, 4 weeks and 12 months are kept on this computer, and all that you make "
+                "yourself."
+            ),
+        )
+        self._state: _BackupsState | None = None
+        self.now_button = button(_("Make a backup now"), icon="refresh", on=self._backup_now)
+        self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)
+        fill_layout(self.head, self.now_button, self.copy_button)
+        self.copy_status = ResultStrip("info")
+        self.mirror_button = button(_("Second place…"), icon="folder", compact=True, on=self.choose_mirror)
+        self.mirror_button.setToolTip(
+            _("A folder on a memory stick, another disk or the network: every backup goes there too when it is there")
+        )
+        self.stop_button = button(_("No longer"), "ghost", compact=True, on=lambda: self._set_mirror(None))
+        self.copy_status.add_action(self.stop_button)
+        self.copy_status.add_action(self.mirror_button)
+        self.body.add(self.copy_status)
+        self.model = RowTableModel(COLUMNS)
+        self.view = RowTableView(self.model, row_height=36, lead=12, name=_("Backups"))
+        self.view.setMinimumHeight(112)
+        self.view.current_changed.connect(lambda _row: self._update_buttons())
+        self.view.activated_row.connect(lambda _row: self.view_backup())
+        self.empty = EmptyState("download", _("No backup yet"), _("The first one is made when the file is closed."))
+        self.view_button = button(_("Look at it"), icon="search", on=self.view_backup)
+        self.restore_button = button(_("Restore…"), "danger", icon="undo", on=self.restore)
+        self.body.add((self.view, 1), self.empty, row(None, self.view_button, self.restore_button))
+        self.server = label(
+            _("This association is on a server, which keeps its own backups: ask the person who looks after it."),
+            "muted",
+            wrap=True,
+        )
+        self.body.add(self.server)
+        self.body.content.addStretch(0)
+        self.server.hide()
+        self.empty.hide()
+        self._update_buttons()
+
+    def load(self) -> None:
+        self.run_query(_load_state, self._show)
+
+    def _show(self, state: _BackupsState) -> None:
+        self._state = state
+        self.model.replace([BackupLine(id=str(backup.path), backup=backup) for backup in state.backups])
+        for widget in (self.now_button, self.copy_button, self.view_button, self.restore_button, self.copy_status):
+            widget.setVisible(not state.is_server)
+        self.view.setVisible(bool(state.backups))
+        content = self.body.content
+        content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
+        self.empty.setVisible(not state.backups and not state.is_server)
+        self.server.setVisible(state.is_server)
+        self._show_copy_status(state)
+        if state.backups and self.view.current_row() is None:
+            self.view.select_id(str(state.backups[0].path))
+        self._update_buttons()
+
+    def _show_copy_status(self, state: _BackupsState) -> None:
+        day = self.context.settings.ui.get("copies", {}).get(state.target)
+        mirror = state.copies.mirror if state.copies is not None else None
+        self.stop_button.setVisible(mirror is not None)
+        if state.copies is not None and mirror is not None:
+            is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
+            tone, title = (
+                ("info", _("Backups also go to a second place"))
+                if is_mirrored
+                else ("warn", _("The second place receives no backup now"))
+            )
+            if state.copies.is_on_same_disk:
+                tone, title = "warn", _(_SAME_DISK)
+            self.copy_status.set_result(tone, title, format_mirror_status(state.copies))
+        elif state.is_server:
+            self.copy_status.set_result("info", "")
+        elif day:
+            self.copy_status.set_result(
+                "info",
+                _("Last copy elsewhere: {day}", day=locale_formatting.format_long_date(date.fromisoformat(str(day)))),
+            )
+        else:
+            self.copy_status.set_result(
+                "warn",
+                _("No copy outside this computer has been made yet"),
+                _("A memory stick or another disk keeps your work if this computer breaks or is stolen."),
+            )
+
+    def choose_mirror(self) -> None:
+        """Ask for the backup mirror folder, and copy the latest backup to it."""
+        mirror = ask_folder(self, _("Folder for the backups"))
+        if mirror is not None:
+            self._set_mirror(mirror)
+
+    def _set_mirror(self, mirror: Path | None) -> None:
+        self.run_change(lambda app: app.backup_manager.set_mirror(mirror), title=_("Copying"))
+
+    def selected_backup(self) -> Backup | None:
+        line: BackupLine | None = self.view.current_row()
+        return line.backup if line is not None else None
+
+    def _update_buttons(self) -> None:
+        for action_button in (self.view_button, self.restore_button):
+            action_button.setEnabled(self.selected_backup() is not None)
+
+    def _backup_now(self) -> None:
+        self.run_change(lambda app: app.backup_now(), title=_("Backing up"))
+
+    def copy_elsewhere(self) -> None:
+        """Ask for a file name and copy the database to it. Records the date if it is on another disk."""
+        state, app = self._state, self.context.app
+        if state is None or app is None:
+            return
+        today = self.context.to_local_time(app.clock.now()).date()
+        name = f"{Path(state.target).stem}-{today.isoformat()}{SUFFIX}"
+        target = self.context.ask_save(self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{SUFFIX}")])
+        if target is None:
+            return
+
+        def done(_result: object) -> None:
+            if unsafe_locations.is_on_same_disk(target, Path(state.target)):
+                self.context.notify(_(_SAME_DISK), kind="warning", written=target)
+                return
+            settings = self.context.settings
+            settings.ui.setdefault("copies", {})[state.target] = today.isoformat()
+            settings.save()
+            self.context.notify(_("Copied to {name}", name=target.name), written=target)
+
+        self.run_change(lambda app: app.copy_to(target), then=done, title=_("Copying"))
+
+    def view_backup(self) -> None:
+        """Open the selected backup in a separate read-only window."""
+        backup = self.selected_backup()
+        if backup is not None:
+            self.main_window.opening.open_read_only_copy(
+                backup.path, _("Backup of {when}, to be read only", when=format_backup_time(backup.created_at))
+            )
+
+    def restore(self) -> None:
+        """Ask for confirmation, then replace the database with the selected backup. The old file is kept."""
+        backup, state = self.selected_backup(), self._state
+        if backup is None or state is None:
+            return
+        then = ngettext("The backup holds {count} member", "The backup holds {count} members", backup.member_count)
+        now = ngettext(
+            "the file of today holds {count} member", "the file of today holds {count} members", state.member_count
+        )
+        text = _(
+            "{then}; {now}. What was recorded since will no longer be shown; the file of today is kept beside the "
+            "restored one.",
+            then=then,
+            now=now,
+        )
+        if since := [
+            action_text
+            for entry_id, action_text in state.latest.items()
+            if backup.last is not None and entry_id > backup.last[0]
+        ]:
+            more = ["…"] if len(since) == len(state.latest) > 1 else []
+            text += "\n\n" + "\n• ".join([_("The last things done since:"), *since, *more])
+            text += "\n\n" + _("Numbers of payments and members that were given since will be given again.")
+        if self.context.ask(
+            self,
+            _("Restore the backup of {when}?", when=format_backup_time(backup.created_at)),
+            text,
+            verb=_("Restore the backup"),
+            safe=_("Keep the file of today"),
+            is_final=True,
+        ):
+            window = self.main_window
+            dialog = self.window()
+            dialog.close()
+            window.opening.restore(backup.path)
+
+
+def _load_state(app: Application, _progress: Progress | None = None) -> _BackupsState:
+    return _BackupsState(
+        backups=tuple(app.backups() or app.backup_manager.list_mirrored()),
+        is_server=app.store.is_server,
+        member_count=app.overview.counts().members,
+        target=app.store.target,
+        latest={entry.id: entry.sentence for entry in app.history(limit=5)},
+        copies=app.backup_manager.status(),
+    )

@@ -1,0 +1,496 @@
+"""Every reader is given valid files with damage: each is read or refused in one sentence, and nothing comes in by half.
+
+``SECRETARIAT_PROOFS=full`` tries 2 000 for each; ``-s`` shows what became of them.
+"""
+
+from __future__ import annotations
+
+import io
+import itertools
+import re
+import time
+import zipfile
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from datetime import date
+from email.message import EmailMessage, Message
+from functools import partial
+from pathlib import Path
+from pkgutil import resolve_name
+from random import Random
+from tempfile import TemporaryDirectory
+from types import ModuleType
+from unittest.mock import patch
+from urllib.response import addinfourl
+
+import pytest
+from PIL import Image
+from reportlab.lib.utils import ImageReader
+from reportlab.pdfgen.canvas import Canvas
+from sqlalchemy import func, select
+
+import secretariat.features.dues.service.declared_headcounts
+import secretariat.features.events.service.participant_import
+import secretariat.features.grants.service.expenses
+import secretariat.features.members.importing.service
+import secretariat.formats.bounce_parser
+import secretariat.formats.eml_reader
+import secretariat.formats.evoting_results_reader
+import secretariat.formats.statements.sandboxed_statement_reader
+import secretariat.formats.table_reader
+import secretariat.formats.text_extraction
+import secretariat.net.link_preview
+import secretariat.pdf.image_sanitizing
+import secretariat.pdf.merge_and_sanitize
+import secretariat.pdf.page_rasterizer
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import SecretariatError
+from secretariat.core.progress import Progress
+from secretariat.core.sandbox import SandboxProcess
+from secretariat.db.checksum import compute_checksum_in_worker
+from secretariat.features.dues.commands.scales_and_headcounts import RecordHeadcounts
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
+from secretariat.features.members.models import Membership
+from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
+from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
+from secretariat.formats.table_writer import write_table
+from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
+from secretariat.net import link_preview
+from secretariat.pdf.merge_and_sanitize import insert_enclosures
+from secretariat.pdf.page_rasterizer import render_pdf_page
+from tests.helpers import bounce_samples
+from tests.helpers.discovery import (
+    find_importers,
+    find_modules,
+    read_sources,
+)
+from tests.helpers.formats.statement_samples import CFONB, HELLOASSO, OFX, camt
+from tests.helpers.formats.statement_samples import LISTS as LISTS_OF_BANKS
+from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS
+from tests.helpers.services import tickets_sample
+from tests.helpers.services.dues_sample import prepare
+from tests.helpers.services.evoting_sample import FILES, load_sample_votes, prepare_evoting
+from tests.helpers.services.evoting_sample import parse_vote_file as read_votes
+from tests.helpers.services.grants import granted
+from tests.helpers.services.import_files import create_association
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.stress_rounds import rounds
+from tests.helpers.tables import dump_tables
+
+COUNT = rounds(12, 2_000)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120 + COUNT)]
+LONGEST = 60
+CSV = (
+    "Raison sociale;SIRET;CP;Commune;Courriel;Effectif;Entrée le\r\n"
+    "Épicerie d’essai;73282932000074;79000;Niort;e@essai.example;4;01/03/2024\r\n"
+    '"Menuiserie; Fayolle";;16000;Angoulême;m@essai.example;12;2019\r\n'
+)
+CARDS = (
+    "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Claire Aubert\r\nN:Aubert;Claire;;Mme;\r\nORG:Écume;Bureau\r\n"
+    "TEL;TYPE=CELL:06 12 34 56 78\r\nADR;TYPE=WORK:;;1 rue du Port;Niort;;79000;France\r\n"
+    "NOTE;ENCODING=QUOTED-PRINTABLE:=C3=A9t=C3=A9\r\nEND:VCARD\r\n"
+)
+FIGURES = (b"0", b"-1", b"1048576", b"99999999999999999999", b"1e308", b"A" * 3)
+
+
+def _written(extension: str) -> bytes:
+    with TemporaryDirectory() as folder:
+        file = Path(folder, f"liste{extension}")
+        headers, *rows = [line.split(";") for line in CSV.replace('"', "").splitlines()]
+        write_table(file, headers, [[*row[:5], 12, date(2026, 1, 9)] for row in rows], title="Adhérents")
+        return file.read_bytes()
+
+
+LISTS: dict[str, Callable[[], bytes]] = {
+    "csv": lambda: CSV.encode("cp1252"),
+    "vcf": CARDS.encode,
+    "xlsx": lambda: _written(".xlsx"),
+    "ods": lambda: _written(".ods"),
+    "xls": lambda: XLS,
+    "xml": SPREADSHEETML.encode,
+    "html": HTML.encode,
+}
+
+
+def damage(data: bytes, chance: Random) -> bytes:
+    """Corrupt the data at random; for a ZIP archive, usually corrupt one of its entries."""
+    if data.startswith(b"PK") and chance.random() < 0.7:
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(io.BytesIO(data)) as source, zipfile.ZipFile(buffer, "w") as target:
+            hurt = chance.choice(source.namelist())
+            for name in source.namelist():
+                content = source.read(name)
+                target.writestr(name, _damage(content, chance) if name == hurt else content)
+        return buffer.getvalue()
+    return _damage(data, chance)
+
+
+def _damage(data: bytes, chance: Random) -> bytes:
+    hurt = bytearray(data)
+    for _time in range(chance.choice((1, 1, 1, 2, 4))):
+        if not hurt:
+            break
+        at, length = chance.randrange(len(hurt)), chance.choice((1, 1, 2, 4, 64, 512))
+        match chance.randrange(9):
+            case 0:
+                hurt[at] ^= 1 << chance.randrange(8)
+            case 1:
+                hurt[at : at + length] = chance.randbytes(length)
+            case 2:
+                hurt[at : at + length] = bytes(length)
+            case 3:
+                hurt[at : at + length] = b"\xff" * length
+            case 4:
+                del hurt[at:]
+            case 5:
+                del hurt[at : at + length]
+            case 6:
+                hurt[at:at] = hurt[at : at + length] * chance.choice((1, 3, 200))
+            case _:
+                figures = list(re.finditer(rb"\d+", hurt))
+                if figures:
+                    hurt[slice(*chance.choice(figures).span())] = chance.choice(FIGURES)
+    return bytes(hurt)
+
+
+def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
+    """Give a reader its damaged files: it may refuse them with a sentence, in time."""
+    read(valid)
+    outcomes: Counter[str] = Counter()
+    slowest = 0.0
+    for number in range(COUNT):
+        data = damage(valid, Random(f"{kind} {number}"))
+        start = time.monotonic()
+        try:
+            read(data)
+            outcomes["taken"] += 1
+        except SecretariatError as expected_error:
+            outcomes["refused" if str(expected_error) else "refused without a word"] += 1
+        except Exception as error:
+            error.add_note(f"{kind} {number}")
+            raise
+        slowest = max(slowest, time.monotonic() - start)
+        assert slowest < LONGEST, f"{kind} {number}"
+    assert outcomes.keys() <= {"taken", "refused"}
+    print(f"{kind}: {dict(outcomes)}, the slowest in {slowest:.1f} s")
+
+
+READERS: dict[Callable[..., None], set[Callable[..., object]]] = {}
+
+
+def reads(*works: Callable[..., object]) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """Say which works of the process apart a test feeds."""
+
+    def noted(test: Callable[..., None]) -> Callable[..., None]:
+        READERS[test] = set(works)
+        return test
+
+    return noted
+
+
+@pytest.fixture(autouse=True)
+def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
+    with patch.object(SandboxProcess, "run", autospec=True, side_effect=SandboxProcess.run) as asked:
+        yield
+    assert {resolve_name(call.args[1]) for call in asked.mock_calls} >= READERS.get(request.function, set())
+
+
+def test_every_reader_is_given_damaged_files() -> None:
+    works = {
+        resolve_name(f"{named_module or module.__name__}:{function}")
+        for module in find_modules(re.escape(f"{SandboxProcess.__module__} import"))
+        for named_module, function in re.findall(
+            r'"(?:\{__name__\}|(secretariat\.[\w.]+)):(\w+)"', read_sources()[module.__name__]
+        )
+    }
+    assert works == {compute_checksum_in_worker}.union(*READERS.values())  # that one sums up our own file
+
+
+@pytest.fixture
+def target(tmp_path: Path, empty_file: Path) -> str:
+    """Use an SQLite file only, since these tests do not depend on the backend."""
+    file = tmp_path / "test.secretariat"
+    file.write_bytes(empty_file.read_bytes())
+    return str(file)
+
+
+@pytest.mark.parametrize("kind", LISTS)
+@reads(secretariat.formats.table_reader.stream_table)
+def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
+    """IMPORT-05: no crash, no hang, nothing unforeseen."""
+    create_association(app)
+    file = tmp_path / f"liste.{kind}"
+
+    def members() -> int:
+        with app.store.read() as unit:
+            return unit.session.scalar(select(func.count()).select_from(Membership)) or 0
+
+    times = itertools.count()
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        if next(times) % 10:  # writing takes much longer than reading
+            app.imports.import_file(file, dry_run=True)
+            return
+        before = members()
+        try:
+            if new := app.imports.import_file(file).to_create:
+                assert members() == before + new
+                app.undo()
+        finally:
+            assert members() == before
+
+    tried(kind, LISTS[kind](), read)
+
+
+Taker = tuple[str, Callable[[Path], object]]
+
+
+def _tickets(app: Application) -> Taker:
+    event_id = tickets_sample.prepare_workshop(app)
+
+    def take(file: Path) -> None:
+        app.tickets.guess_events_for_file(file)
+        command = ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(file))
+        app.tickets.preview_import(command)
+        app.tickets.import_participants(command)
+
+    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), take
+
+
+def _expenses(app: Application) -> Taker:
+    create_association(app)
+    table = (
+        "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
+        "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n"
+    )
+    return table, partial(app.grants.import_expenses, granted(app))
+
+
+def _headcounts(app: Application) -> Taker:
+    prepare(app)
+    table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
+    return table, lambda file: app.dues.record_headcounts(
+        RecordHeadcounts(counts=app.dues.read_headcount_file(file).counts)
+    )
+
+
+TAKERS = {
+    secretariat.features.events.service.participant_import: _tickets,
+    secretariat.features.grants.service.expenses: _expenses,
+    secretariat.features.dues.service.declared_headcounts: _headcounts,
+}
+
+
+def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
+    takers = find_importers(open_table, open_list_file)
+    assert takers == {*TAKERS, secretariat.features.members.importing.service}  # that one above, in every format
+
+
+@pytest.mark.parametrize("module", TAKERS)
+@reads(secretariat.formats.table_reader.stream_table)
+def test_a_damaged_table_is_taken_as_one_action_or_refused(
+    app: Application, tmp_path: Path, module: ModuleType
+) -> None:
+    table, take = TAKERS[module](app)
+    file, before = tmp_path / "tableau.csv", dump_tables(app.store)
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        last = app.history(limit=1)
+        take(file)
+        if app.history(limit=1) != last:
+            app.undo()
+
+    tried(TAKERS[module].__name__, table.encode(), read)
+    assert dump_tables(app.store) == before
+
+
+STATEMENTS = {
+    "banque": LISTS_OF_BANKS["Crédit agricole"],
+    "cfonb": CFONB,
+    "ofx": OFX,
+    "camt": camt(),
+    "helloasso": HELLOASSO,
+    "qif": LISTS_OF_BANKS["QIF"],
+}
+
+
+@pytest.mark.parametrize("kind", STATEMENTS)
+@reads(secretariat.formats.statements.sandboxed_statement_reader.stream_statement)
+def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
+    create_association(app)
+    times = itertools.count()
+
+    def read(data: bytes) -> None:
+        if next(times) % 5:
+            app.bank.import_file(data, adds_account=True, dry_run=True)
+        elif added := app.bank.import_file(data, adds_account=True).added_count:
+            assert len(app.bank.lines()) == added
+            app.undo()
+        assert not app.bank.lines()
+
+    tried(kind, STATEMENTS[kind].encode(), read)
+
+
+@pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
+@reads(secretariat.formats.evoting_results_reader.stream_vote_file)
+def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
+    held = prepare_evoting(app, clock)
+    context, times = app.voting.load_import_context(held.meeting), itertools.count()
+    valid, others = (
+        (FILES / name).read_bytes(),
+        (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json")),
+    )
+
+    def read(data: bytes) -> None:
+        files = (*others, read_votes(data))
+        if preview_vote_import(context, files, VoteImportOptions()).blocker is None and not next(times) % 40:
+            held.import_votes(*files)
+            app.undo()
+
+    assert open_votes(valid).rows == read_votes(valid).rows  # read in this process, nothing unforeseen is a refusal
+    tried(name, valid, read)
+
+
+@pytest.mark.parametrize("kind", ["PNG", "JPEG"])
+@reads(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
+def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
+    create_association(app)
+    buffer = io.BytesIO()
+    Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
+    tried(kind, buffer.getvalue(), app.association.set_logo)
+
+
+@reads(secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
+def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
+    canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
+    canvas.beginForm("head")
+    canvas.drawImage(ImageReader(Image.linear_gradient("L").resize((9, 9))), 60, 700, 90, 90)
+    canvas.endForm()
+    canvas.doForm("head")
+    for at in range(9):
+        canvas.drawString(60, 60 * at, "Comptes de l’année")
+        canvas.circle(300, 60 * at, 20, fill=1)
+    canvas.save()
+    letters, valid = tmp_path / "letters.pdf", buffer.getvalue()
+
+    def draw(data: bytes) -> bytes:
+        page = render_pdf_page(data, 1, (200, 300), Progress())
+        assert len(page.pixels) in (0, 4 * page.width * page.height)
+        return page.pixels
+
+    def read(data: bytes) -> None:
+        draw(data)
+        letters.write_bytes(valid)
+        insert_enclosures(letters, [(0, 1)], [[("Comptes", data)]])
+        draw(letters.read_bytes())
+
+    assert len(set(draw(valid))) > 2
+    tried("pdf", valid, read)
+
+
+MESSAGES = {
+    "report": bounce_samples.build_raw_report(bounce_samples.POSTFIX, "<1@asso.example>"),
+    "answer": b"From: =?utf-8?q?L=C3=A9a?= <lea@x.example>\r\nDate: Tue, 1 Jun 2027 10:00:00 +0200\r\n"
+    b"Subject: =?utf-8?q?Ne_plus_recevoir_la_lettre?=\r\n\r\nMerci.\r\n",
+}
+
+
+@pytest.mark.parametrize("kind", MESSAGES)
+@reads(secretariat.formats.bounce_parser.stream_reply_headers, secretariat.formats.bounce_parser.stream_bounce)
+def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
+    create_association(app)
+
+    def read(data: bytes) -> None:
+        with suppress(UnknownReaderError):
+            assert app.outbox.import_bounce_report(data) is None
+            assert app.newsletter.process_unsubscribe_reply(data) is None
+
+    tried(kind, MESSAGES[kind], read)
+
+
+@reads(secretariat.net.link_preview.parse_html_page)
+def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
+    def read(data: bytes) -> None:
+        monkeypatch.setattr(link_preview, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
+        "".join(link_preview.fetch_page_text("marches.example")).encode()
+
+    tried("page", HTML.encode(), read)
+
+
+def _build_docx() -> bytes:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
+        archive.writestr("word/document.xml", '<w:p><w:t>Bail d&#8217;été</w:t></w:p><w:br w:type="page"/>Fin')
+    return buffer.getvalue()
+
+
+def _build_pdf() -> bytes:
+    return statutes_pdf((FINGERPRINT,))
+
+
+def _saved_email() -> bytes:
+    message = EmailMessage()
+    message["From"], message["Subject"] = "Léa Roux <lea@x.example>", "Procès-verbal"
+    message["Date"] = "Fri, 28 May 2027 09:40:00 +0200"
+    message.set_content(f"<p>Voilà&#160;: {FINGERPRINT}</p>", subtype="html", charset="iso-8859-1")
+    message.add_attachment(_build_docx(), "application", "octet-stream", filename="bail d’été.docx")
+    message.set_boundary("partie")
+    return message.as_bytes()
+
+
+FINGERPRINT = f"SHA-256 {'0123456789abcdef' * 4}"
+STAMP = Path(__file__).parents[1] / "formats" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
+DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_bytes}
+DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
+
+
+@reads(secretariat.pdf.merge_and_sanitize.extract_texts_in_sandbox)
+def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
+    create_association(app)
+    tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))
+
+
+@reads(secretariat.formats.eml_reader.stream_email_parts)
+def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
+    member, file = prepare(app)["Caillou"], tmp_path / "message.eml"
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        (kept,) = app.notes.attach_files(member, [file])
+        assert app.notes.file_content(kept) == data
+        app.undo()
+
+    tried("saved e-mail", _saved_email(), read)
+
+
+@pytest.mark.parametrize("kind", DOCUMENT_BUILDERS)
+@reads(secretariat.formats.text_extraction.stream_text_and_stamps)
+def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
+    create_association(app)
+    file = tmp_path / f"papier.{kind}"
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        assert app.minute_book.verify_against([file]).evidence_checks
+
+    tried(f"witness {kind}", DOCUMENT_BUILDERS[kind](), read)
+
+
+@pytest.mark.parametrize("kind", DOCUMENTS)
+@reads(
+    secretariat.formats.text_extraction.stream_document_pages, secretariat.formats.text_extraction.stream_nested_texts
+)
+def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
+    waiting: list[bytes] = []
+    pages = extract_document_pages(iter(waiting.pop, None))  # one after the other, as the search reads them
+
+    def read(data: bytes) -> None:
+        waiting.append(data)
+        "".join((*next(pages), extract_all_text(data))).encode()
+
+    tried(f"document {kind}", DOCUMENTS[kind](), read)

@@ -1,0 +1,266 @@
+"""The demonstration keeps the rules that it shows."""
+
+from __future__ import annotations
+
+import io
+import shutil
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date, datetime, timedelta
+from pathlib import Path
+
+import pypdf
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import get_language, set_language
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.demo.association_profiles import PROFILES, DemoProfile
+from secretariat.demo.build import check_demo_member_count
+from secretariat.demo.event_and_assembly_dates import is_year_end_break, schedule_events
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
+from secretariat.features.events.rules import EventStatus
+from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.members.rules import Channel
+from secretariat.features.newsletter.rules import IssueState
+from secretariat.features.recurrence.rules import NthWeekday
+from secretariat.features.recurrence.rules.date_proposals import propose_season, suggest_season
+from secretariat.features.reports.rules import ReportCard
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.clock import NOON
+from tests.helpers.setup_cache import build_file_once
+
+pytestmark = pytest.mark.slow
+
+
+def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:
+    """Yield a copy of the demo association at ``now``, built once for all test processes."""
+
+    def build(file: Path) -> None:
+        application = Application(Store.create(file, clock=FixedClock(now), actor="A", workstation="s"))
+        application.build_demonstration(profile=profile)
+        application.close()
+
+    former = get_language()
+    set_language("fr")
+    file = shutil.copy(build_file_once(folders, f"{profile}-{now:%m%d}", build), folders.mktemp(profile))
+    app = Application(Store.open(file, clock=FixedClock(now), actor="A", workstation="s"))
+    yield app
+    app.close_without_backup()
+    set_language(former)
+
+
+@pytest.mark.parametrize("profile", ["shown", "caledonian"])
+def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.FixtureRequest, profile: str) -> None:
+    app = request.getfixturevalue(profile)
+    held = [
+        row for row in app.meetings.meetings() if app.meetings.detail(row.id).presences[AttendanceStatus.REPRESENTED]
+    ]
+    assert held
+    for meeting in held:
+        detail, rows = app.meetings.detail(meeting.id), app.meetings.attendance(meeting.id)
+        given = Counter(row.represented_by for row in rows if row.presence is AttendanceStatus.REPRESENTED)
+        there = {
+            name for row in rows if row.presence is AttendanceStatus.PRESENT for name in (row.name, row.organisation)
+        }
+        assert max(given.values()) <= (app.association.statutes(meeting.kind, meeting.held_on).max_proxies or 2)
+        assert set(given) <= there
+        assert detail.minutes.chaired_by in there
+    assert app.association.detail().name.split()[0].lower() in app.association.detail().email
+
+
+@pytest.fixture(scope="module")
+def caledonian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    yield from _opened(tmp_path_factory, NOON, "caledonie")
+
+
+def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian: Application) -> None:
+    report, pdf = caledonian.reports.report(2027), io.BytesIO()
+    assert (report.value("members"), report.value("jobs"), len(report.get_card_figures(ReportCard.DOMAINS))) == (
+        108,
+        1874,
+        32,
+    )
+    assert {figure.name for figure in report.get_card_figures(ReportCard.PLACES)} <= {"Sud", "Nord", "Îles Loyauté"}
+    assert caledonian.reports.report(2026).value("events") == 57
+    caledonian.reports.write_pdf(report, pdf)
+    text = extract_pdf_text(pdf.getvalue())
+    assert ("€" in text, "département" in text.lower(), "par province" in text) == (False, False, True)
+
+
+def test_nothing_in_the_caledonian_one_is_of_the_mainland(caledonian: Application) -> None:
+    with raw_connection(Path(caledonian.store.target)) as connection:
+        text = "\n".join(connection.iterdump())
+    foreign = ("Agglo", "Communauté de communes", "Arvenne", "Estuaire", "Niort", "régional", "la région", "Tilleul")
+    assert [word for word in foreign if word in text] == []
+
+
+@pytest.mark.parametrize("profile", PROFILES.values(), ids=PROFILES)
+def test_the_programme_of_any_year_is_whole_and_on_working_days(profile: DemoProfile) -> None:
+    for year in range(2024, 2052):
+        dates = schedule_events(profile, year, profile.events)
+        assert len(set(dates)) == profile.events
+        assert all(profile.is_workday(day) and not is_year_end_break(day) for day, _series in dates)
+
+
+@pytest.fixture(scope="module", params=[(1, 1), (6, 20), (12, 31)], ids=str)
+def any_day(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    month, day = request.param
+    yield from _opened(tmp_path_factory, NOON.replace(month=month, day=day, hour=6))
+
+
+def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Application) -> None:
+    app, year = any_day, any_day.reports.reporting_year()
+    report, approved = app.reports.report(year), app.reports.detail(year - 1)
+    assert (report.value("events"), report.value("areas")) == (110, 4)
+    if app.today.month in (1, 12):  # later, members have come and gone since its last day
+        assert (report.value("members"), report.value("jobs")) == (184, 9891)
+    assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+    for year_report in (report, approved.report):
+        held = Counter(
+            row.kind for row in app.meetings.meetings() if row.is_past and row.held_on.year == year_report.year
+        )
+        assert (held[MeetingKind.ORDINARY], held[MeetingKind.BOARD] >= 4) == (1, True)
+        assert 1000 < year_report.value("hours") / 60 < 1400
+        assert sum(funder.value > 0 for funder in year_report.get_card_figures(ReportCard.FUNDERS)) == 3
+        assert year_report.value("press") >= 5
+
+
+def test_its_clubs_come_back_on_the_first_tuesday(any_day: Application) -> None:
+    context, _models = any_day.recurrence.load_context()
+    wishes = propose_season(context, suggest_season(context, any_day.today))
+    assert {wish.pattern.rank for wish in wishes if wish.model.title.startswith("Club")} == {NthWeekday(1, 1)}
+
+
+def test_a_board_sits_and_events_are_to_come_on_any_day(any_day: Application) -> None:
+    app = any_day
+    assert len(app.events.rows(date(2027, 1, 1), date(2027, 12, 31))) == 110
+    coming = app.events.rows(app.today, date(2028, 6, 1))
+    assert any(row.status is EventStatus.OPEN and row.counts.registered for row in coming)
+    board = next(body for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+    assert board.sitting_count == 16
+    assert sum(row.is_sitting for row in app.committees.mandates(board.id, on=app.today + timedelta(days=10))) == 16
+
+
+@pytest.fixture(scope="module")
+def shown(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    """Open the demonstration of 1 June 2027."""
+    yield from _opened(tmp_path_factory, NOON)
+
+
+def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Application) -> None:
+    board = next(body for body in shown.committees.committees() if body.kind is CommitteeKind.BOARD)
+    rows = shown.committees.mandates(board.id)
+    live_meeting = [row for row in rows if row.is_sitting]
+    functions = Counter(row.function for row in live_meeting)
+    assert functions[MandateFunction.CO_PRESIDENT] == 2
+    assert functions[MandateFunction.VICE_PRESIDENT] == 3
+    assert any(row.title.startswith("3e vice-président") for row in live_meeting)
+    assert sorted(Counter(row.lot for row in live_meeting).values()) == [5, 5, 6]
+    (co_opted,) = (row for row in live_meeting if row.origin is MandateOrigin.CO_OPTED)
+    assert co_opted.ratified_on is None
+    assert co_opted.replaces
+    then = [row for row in shown.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
+    assert len(then) == 16
+    assert [row.function for row in then].count(MandateFunction.PRESIDENT) == 1
+    assert shown.committees.hours_by_member(2027)
+
+
+def test_last_years_assembly_was_really_held(shown: Application) -> None:
+    meeting = shown.meetings.find("2026-AGO-01")
+    detail = shown.live_meeting.detail(meeting)
+    arrivals = [row for row in detail.movements if row.kind is MovementKind.ARRIVED]
+    assert len(arrivals) == 60
+    assert len(detail.movements) - len(arrivals) == 3
+    assert detail.snapshot(detail.opened_at).quorum.is_reached
+    resolutions = shown.voting.resolutions(meeting)
+    assert len(resolutions) >= 8
+    assert all(row.figures is not None and row.figures.difference == 0 for row in resolutions)
+    (election,) = shown.voting.elections(meeting)
+    assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
+    body = shown.meetings.minutes(meeting).body
+    (candidates_line,) = (line for line in body.splitlines() if line.startswith("Candidats"))
+    assert all(
+        candidate.name in candidates_line for candidate in election.candidates
+    )  # even the one who withdrew after a round
+    elected = {candidate.person_id for candidate in election.candidates if candidate.elected_in}
+    seated = {row.person_id for row in shown.committees.mandates(election.body_id) if row.is_sitting}
+    assert elected <= seated
+    assert {message for message, _values in shown.minutes.missing_content(meeting)} <= {"how the convocation was sent"}
+
+
+def test_minutes_go_through_every_step_to_the_register(shown: Application) -> None:
+    states = {row.reference: row.minutes_state for row in shown.meetings.meetings() if row.is_past}
+    assert states.pop("2026-AGO-01") is MinutesState.SEALED
+    assert {states.pop(reference) for reference in [*states] if "-COM-" in reference} == {MinutesState.SIGNED}
+    assert [states[reference] for reference in sorted(states)] == [
+        *[MinutesState.APPROVED] * 8,  # from before the register
+        MinutesState.SEALED,
+        MinutesState.SEALED,
+        MinutesState.APPROVED,
+        MinutesState.DRAFT,
+    ]
+    assert len(shown.minute_book.entries()) == 3
+    assert shown.minute_book.verify() is None
+
+
+def test_decisions_are_followed_up_and_some_are_late(shown: Application) -> None:
+    rows = shown.decisions.decisions()
+    assert len({row.reference for row in rows}) == len(rows) == 8
+    assert any(row.is_late for row in rows)
+    assert sum(row.closed_on is not None for row in rows) == 1
+
+
+def test_this_years_assembly_is_prepared(shown: Application) -> None:
+    coming = next(row for row in shown.meetings.meetings() if "-AGO-" in row.reference and not row.is_past)
+    assert coming.state is MeetingState.DRAFT
+    titles = [row.title for row in shown.voting.resolutions(coming.id)]
+    assert any("cooptation" in title for title in titles)
+    (election,) = shown.voting.elections(coming.id)
+    assert (election.seats, len(election.candidates)) == (5, 7)
+    assert len(shown.proxies.detail(coming.id).rows) == 3
+
+
+def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: Application) -> None:
+    app = Application(Store.create(tmp_path / "again.secretariat", clock=shown.clock, actor="A", workstation="s"))
+    app.build_demonstration()
+    assert app.check() == shown.check()
+    # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
+    first = app.meetings.find("2025-AGO-01")
+    assert (
+        app.minute_book.approval(first).documents[0].fingerprint
+        == shown.minute_book.approval(first).documents[0].fingerprint
+    )
+    for row in app.meetings.meetings():
+        assert app.meetings.minutes(row.id).body == shown.meetings.minutes(row.id).body
+    held = app.meetings.find("2026-AGO-01")
+    assert app.live_meeting.detail(held).movements == shown.live_meeting.detail(held).movements
+    app.store.close()
+
+
+def test_last_weeks_letter_was_sent_and_this_weeks_fits_on_one_page(shown: Application) -> None:
+    letters = shown.newsletter.letters()
+    issue = letters.issue
+    assert (issue.reader_count, issue.refusing_count) == (171, 13)
+    assert Counter(addressee.channel for addressee in letters.addressees) == {Channel.EMAIL: 146, Channel.PAPER: 25}
+    assert all(tender.reader_count > 20 for tender in issue.tenders)
+    assert shown.newsletter.issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
+    pages = io.BytesIO()
+    letters.write_pages(pages, letters.addressees[:12], ())
+    assert len(pypdf.PdfReader(pages).pages) == 12
+
+
+def test_it_is_made_with_as_few_members_as_its_board_needs_and_not_with_fewer(
+    tmp_path: Path, clock: FixedClock
+) -> None:
+    with pytest.raises(UserError, match="38"):
+        check_demo_member_count("caledonie", 37)
+    app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", workstation="s"))
+    app.build_demonstration(profile="caledonie", members=38)
+    assert app.store.check_integrity() == "ok"
+    app.close()

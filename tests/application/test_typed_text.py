@@ -1,0 +1,132 @@
+"""What was typed is printed as it was typed, whatever signs are in it."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable, Iterator
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import get_language, set_language
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMinutes
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.services import meetings_sample
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.minutes_generation import flat
+from tests.helpers.services.voting_sample import set_rule
+
+TYPED = (
+    "Hauts de Seine <b>",
+    "un <b>vélo</b> rouge",
+    "X </b> Y",
+    "<font color=zzz>Q",
+    "R&D &eacute; &#0; Lab",
+    "une *étoile* et L’Oie_bleue_",
+    "1 & 1 | SARL [a](b) # `c`",
+    "5. Budget",
+    "- tiret",
+    "---",
+)
+
+
+@pytest.fixture(autouse=True)
+def french() -> Iterator[None]:
+    before = get_language()
+    set_language("fr")
+    yield
+    set_language(before)
+
+
+def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
+    """Hold an assembly with ``typed`` in its text fields; return the document writers by name."""
+    sample = meetings_sample.prepare(app)
+    meeting, members = sample.meeting_id, sample.members
+    company = meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
+    set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
+    item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=typed, presenter=typed))
+    app.meetings.save_document(SaveDocument(meeting_id=meeting, title=typed, content=b"%PDF-1.4"))
+    app.decisions.save_decision(SaveDecision(meeting_id=meeting, text=typed, responsible=typed))
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=meeting, title=typed, text="Texte.", agenda_item_id=item, explanation=typed)
+    )
+    body = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=4))
+    election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title=typed))
+    app.voting.save_candidate(SaveCandidate(election_id=election, name=typed))
+    clock.instant = at(18, 0)
+    for party_id in (members["Abeille"], company):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert", tellers=typed))
+    clock.instant = at(18, 30)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=company))
+    clock.instant = at(19, 0)
+    app.live_meeting.close_meeting(meeting)
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=generate_minutes(app, meeting)))
+    return {
+        "minutes": lambda file: app.minute_book.print_minutes(meeting, file),
+        "extract": lambda file: app.minute_book.print_extract(meeting, (1,), file),
+    }
+
+
+def prepare_documents(app: Application, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
+    """Prepare an assembly with ``typed`` in its text fields; return the document writers by name."""
+    meeting = meetings_sample.prepare(app).meeting_id
+    meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
+    set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
+    app.decisions.save_decision(SaveDecision(meeting_id=meeting, text=typed, responsible="Ève"))
+    app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=typed, text=typed))
+    body = app.committees.save_committee(SaveCommittee(name=typed, kind=CommitteeKind.BOARD, seats=4))
+    election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title=typed))
+    app.voting.save_candidate(SaveCandidate(election_id=election, name=typed))
+    return {
+        "attendance sheet": lambda file: app.minutes.print_attendance_sheet(meeting, file),
+        "decisions": lambda file: app.minutes.print_decisions(meeting, file),
+        "voting papers": lambda file: app.minutes.print_resolution_ballots(meeting, file),
+        "ballots": lambda file: app.minutes.print_ballots(election, file),
+    }
+
+
+def printed(write_document: Callable[[io.BytesIO], int]) -> str:
+    file = io.BytesIO()
+    write_document(file)
+    return flat(" ".join(texts(file.getvalue())))
+
+
+@pytest.mark.parametrize("typed", TYPED)
+def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedClock, typed: str) -> None:
+    minutes_text = written(app, clock, typed)
+    minutes = printed(minutes_text["minutes"])
+    for phrase in (
+        f"Documents remis : {typed}.",
+        f"Scrutateurs : {typed}.",
+        f"4. {typed} Rapporteur : {typed}.",
+        f"Première résolution : {typed} Texte.",
+        f"n’est pas mise aux voix. {typed[0].upper()}{typed[1:]}.",  # the reason, a sentence of its own
+        f"{typed} Bureau : un siège est à pourvoir.",
+        f"Candidat : {typed}.",
+        f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
+    ):
+        assert phrase in minutes, phrase
+    closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
+    assert (closing.count(typed), names.count(typed)) == (2, 1)
+    assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
+    assert f"Première résolution : {typed} Texte." in printed(minutes_text["extract"])
+
+
+def test_an_emoji_leaves_neither_a_box_nor_a_gap(app: Application, clock: FixedClock) -> None:
+    for name, write_document in prepare_documents(app, "Fête 🎉 du numérique 👩🏽‍💻").items():
+        assert "Fête du numérique" in printed(write_document), name
+
+
+@pytest.mark.parametrize("typed", TYPED)
+def test_no_sign_that_was_typed_is_lost(app: Application, clock: FixedClock, typed: str) -> None:
+    for name, write_document in prepare_documents(app, typed).items():
+        assert typed in printed(write_document), name

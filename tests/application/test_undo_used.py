@@ -1,0 +1,91 @@
+"""What was created and serves elsewhere by now is not taken back, whatever it is, on both databases."""
+
+from __future__ import annotations
+
+from datetime import time
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.errors import UndoDependencyError
+from secretariat.db.model_base import Record
+from secretariat.db.undo import NothingToUndoError
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.models import Invoice
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules import EventKind
+from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCategory
+from tests.helpers.services.undo_used import DAY, KINDS, make
+from tests.helpers.tables import dump_tables
+
+pytestmark = pytest.mark.both_databases
+LINKS = [
+    (kind, column.name, next(iter(column.foreign_keys)).column.table.name)
+    for kind in KINDS.values()
+    for column in kind.__table__.columns
+    if column.foreign_keys
+]
+
+
+def created_and_used(app: Application, kind: type[Record], column: str, table: str) -> int | None:
+    """Make a row, and in a second action one that refers to it; the entry of the first."""
+    with app.store.write("Created") as unit:
+        owner = make(unit, KINDS[table])
+    created = app.undo_log.next_undo()
+    with app.store.write("Used") as unit:
+        make(unit, kind, **{column: owner})
+    return created
+
+
+def test_no_creation_is_undone_while_something_refers_to_it(app: Application) -> None:
+    """Every link between two tables, whichever actions write them."""
+    assert len(LINKS) > 80
+    for link in (link for link in LINKS if link[0] is not Invoice):
+        created = created_and_used(app, *link)
+        with pytest.raises(UndoDependencyError, match="sert maintenant ailleurs" if app.store.is_server else "Used"):
+            app.undo(created)
+        app.undo()
+        app.undo(created)
+    assert not any(dump_tables(app.store).values())
+
+
+def test_no_undo_erases_an_invoice_nor_what_it_refers_to(app: Application) -> None:
+    for kind, column, table in (link for link in LINKS if link[0] is Invoice):
+        created = created_and_used(app, kind, column, table)
+        with pytest.raises(NothingToUndoError if table == Invoice.__tablename__ else UndoDependencyError):
+            app.undo(created)
+        with pytest.raises(NothingToUndoError, match="ne s’efface pas"):
+            app.undo()
+
+
+def test_a_refused_undo_leaves_everything_as_it_was_and_the_next_action_works(app: Application) -> None:
+    category = app.members.save_category(SaveCategory(name="Entreprises"))
+    member = app.members.add_member(AddMember(name="Cobalt", category_id=category))
+    added = app.undo_log.next_undo()
+    contact = NewContact(first_name="Nadia", last_name="Nasri")
+    app.members.add_contact(AddContact(organisation_id=member, contact=contact))
+    event = app.events.create_event(
+        CreateEvent(title="Visite", kind=EventKind.BREAKFAST, starts_on=DAY, starts=time(9), ends_on=DAY, ends=time(10))
+    )
+    created = app.undo_log.next_undo()
+    app.events.register(RegisterParticipant(event_id=event, name="Zoé"))
+    before, history = dump_tables(app.store), app.history()
+    for entry in (added, created):
+        with pytest.raises(UndoDependencyError):
+            app.undo(entry)
+        assert (dump_tables(app.store), app.history()) == (before, history)
+    app.members.save_category(SaveCategory(name="Écoles"))
+
+
+def test_a_payment_taken_back_is_named_as_what_keeps_its_member(app: Application) -> None:
+    """Nothing was left that anybody could have removed « first »."""
+    category = app.members.save_category(SaveCategory(name="Entreprises"))
+    member = app.members.add_member(AddMember(name="Cobalt", category_id=category))
+    added = app.undo_log.next_undo()
+    app.dues.record_payment(RecordPayment(party_id=member, paid_on=DAY, amount=Decimal(50), keep_credit=True))
+    app.undo()
+    with pytest.raises(
+        UndoDependencyError, match="sert maintenant ailleurs" if app.store.is_server else "garde son numéro"
+    ):
+        app.undo(added)

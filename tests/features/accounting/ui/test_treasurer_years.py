@@ -1,0 +1,581 @@
+"""A treasurer's two years in the main window, at the speed of people. Every figure here was worked out by hand.
+
+Amounts are euros, shares are rounded down; in brackets stand the counts beside an amount. Members are listed by name:
+
+    employees    Alizé 4   Brume 12   Caillou 9   Dolmen 30   Estive 15   Fougère 3   Granit 25   Lycée   Mécène
+    2026             300        600   300 → 600         900         600         300   900 → 600     150   exempt
+    2027, 2028       320        640         640         960         640         320         640     160   exempt
+"""
+
+from __future__ import annotations
+
+import zipfile
+from collections import Counter
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.features.association.models import Association
+from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
+from secretariat.features.members.models import Category, Party
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.treasurer_driver import Treasurer, cells, labels, morning, texts
+from tests.helpers.ui.windows import preview_shown
+
+pytestmark = pytest.mark.smoke
+
+EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
+# 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
+SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"
+WHOLE = "Rien ne manque depuis le 5 janvier 2026, et le solde est celui de la banque."
+
+
+@pytest.fixture
+def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
+    file, clock = home / "years.secretariat", FixedClock(morning(date(2026, 1, 5)))
+    app = Application(Store.create(file, clock=clock))
+    with app.store.write("Sample") as unit:
+        unit.add(Association(id=1, name="Arvenne Numérique", currency="EUR", siret="12345678200010"))
+        for id_, name in ((COMPANIES, "Entreprises"), (HONORARY, "Honneur"), (SCHOOLS, "Écoles")):
+            unit.add(Category(id=id_, name=name, position=id_, is_honorary=id_ == HONORARY))
+    for name, count in EMPLOYEES.items():
+        add_member(app, name, headcount=count)
+    add_member(app, "Lycée", category_id=SCHOOLS)
+    add_member(app, "Mécène", category_id=HONORARY)
+    with app.store.write("Sample") as unit:
+        for party in unit.session.scalars(select(Party)):
+            party.email = f"{party.folded_name}@example.org"
+    app.close()
+    window.opening.open_with = lambda target, _settings, **_how: Application(
+        Store.open(target, clock=clock, workstation="s")
+    )
+    window.open_target(str(file))
+    hands.wait(4_000)
+    return Treasurer(window, hands, clock, home)
+
+
+def silent(count: int, year: int) -> str:
+    return f"{count} effectifs n’ont pas été redonnés · Les cotisations {year} gardent les précédents"
+
+
+def call(she: Treasurer) -> str:
+    """Go through with the call that is open; what it announced."""
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, RequestDuesDialog)
+    summary = texts(dialog.figure, dialog.sentence)
+    she.click(dialog.call_button)
+    return summary
+
+
+def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
+    """Enter a control total and (name, amount, number) cheques, then print; an empty amount keeps the default."""
+    she.home()
+    she.click("Paiement reçu")
+    batch = she.window.current_page().batch  # type: ignore[attr-defined]
+    she.click(batch.total.control_total_edit)
+    she.enter(str(total))
+    for name, amount, number in cheques:
+        she.enter(name)
+        if amount:
+            she.press("Shift+Tab")
+            she.enter(amount)
+        she.enter(number)
+    assert batch.total.field.message == "Le compte y est"
+    summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count)
+    assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")
+    she.press("Ctrl+P")
+    assert preview_shown().preview.page_count
+    she.press("Esc")
+
+
+def create_scale_and_call_2026(she: Treasurer) -> None:
+    scale = she.dues("Barème").scale
+    she.click(scale.cards[0].rows[0].amount)
+    for amount in ("300", "600"):
+        she.hands.type(amount)
+        she.click("Ajouter une tranche", scale.cards[0])
+    she.hands.type("900")
+    she.hands.type("150", into=scale.cards[-1].rows[0].amount)
+    she.press("Ctrl+Return")
+    assert texts(scale.frame.panel.total.figure) == "4050"  # 3 × 300 + 2 × 600 + 2 × 900 + 150
+    she.home()
+    she.click("Préparer")
+    assert call(she) == "4050 · 8 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
+    she.assert_screens(
+        home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à venir"],
+        members=[
+            "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
+            " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 4050 dus",
+        ],
+        debts=[
+            "8 adhérents doivent 4050",
+            "0 (0) | 0 (0) | 4050 (8)",
+            "Alizé 300 | Brume 600 | Caillou 300 | Dolmen 900 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
+            "8 adhérents · dû 4050 · en retard 0",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 0 (0 % 0) | 4050 (8) | 0 (0)",
+                "300 | 600 | 300 | 900 | 600 | 300 | 900 | 150",
+                "8 cotisations · appelé 4050 · reçu 0 · reste 4050",
+            ]
+        },
+        accounts={2026: ["0 + 4050 (8) − 0 + 0 = 4050 (8)"]},
+    )
+
+
+def three_cheques_go_to_the_bank(she: Treasurer) -> None:
+    she.advance_to(2026, 2, 10)
+    deposit_slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
+    she.assert_screens(
+        home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à venir"],
+        members=[
+            "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
+            " | 150 à venir | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 3050 dus",
+        ],
+        debts=[
+            "6 adhérents doivent 3050",
+            "0 (0) | 0 (0) | 3050 (6)",
+            "Brume 600 | Dolmen 500 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
+            "6 adhérents · dû 3050 · en retard 0",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 1000 (24 % 2) | 3050 (6) | 0 (0)",
+                "– | 600 | – | 500 | 600 | 300 | 900 | 150",
+                "8 cotisations · appelé 4050 · reçu 1000 · reste 3050",
+            ]
+        },
+        payments="3 paiements · reçu 1000",
+        accounts={2026: ["0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)", "Aucun relevé de banque"]},
+    )
+
+
+def the_first_statement_is_matched(she: Treasurer) -> None:
+    """Match the first statement; check that the deposit counts once and no reminder is due yet."""
+    she.advance_to(2026, 3, 2)
+    she.import_statement(
+        2000,
+        ("05/01/2026", "FRAIS TENUE DE COMPTE", -12),
+        ("12/02/2026", "REMISE CHEQUES REM-2026-001", 1000),
+        ("16/02/2026", "VIR SEPA RECU BRUME COT-2026-0002", 600),
+        ("27/02/2026", "VIR SEPA GRANIT COT-2026-0007", 900),
+    )
+    she.press("Return", "Return")
+    she.assert_screens(
+        bank=[WHOLE, "Solde du 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
+        home=[
+            "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
+            "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
+            " · Prochaine relance à partir du 15 mars",
+            silent(7, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150 | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 1550 dus",
+        ],
+        debts=[
+            "4 adhérents doivent 1550",
+            "0 (0) | 1550 (4) | 0 (0)",
+            "Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "4 adhérents · dû 1550 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "– | – | – | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2500 · reste 1550",
+            ]
+        },
+        payments="5 paiements · reçu 2500",
+        accounts={2026: ["0 + 4050 (8) − 2500 (5) + 0 = 1550 (4)"]},
+    )
+
+
+def two_headcounts_correct_their_calls(she: Treasurer) -> None:
+    """Caillou owes 300 more, in thirty days; Granit paid 300 too much, which stay its own."""
+    she.advance_to(2026, 3, 20)
+    page = she.dues("Campagne")
+    she.click("Effectifs")
+    she.enter("cai", "14", "gra", "18")
+    panel = page.headcounts.panel
+    assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 appels"
+    she.click(panel.with_letter)
+    she.click(panel.correct)
+    she.assert_screens(
+        home=[
+            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1550 en retard",
+            "4 adhérents en retard à relancer · 1550 en retard · 2026",
+            silent(5, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
+            " | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4050 appelés · 1850 dus",
+        ],
+        debts=[
+            "5 adhérents doivent 1850",
+            "1550 (4) | 0 (0) | 300 (1)",
+            "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "5 adhérents · dû 1850 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2200 (54 % 3) | 300 (1) | 1550 (4)",
+                "– | – | 300 | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2200 · reste 1850",
+            ]
+        },
+        payments="5 paiements · reçu 2500",
+        accounts={2026: ["0 + 4050 (8) − 2500 (5) + 300 = 1850 (5)", "1 paiement avec un avoir: 300"]},
+    )
+
+
+def estive_leaves_and_still_owes(she: Treasurer) -> None:
+    """Its 600 are no longer reminded, nor in the list of members; Caillou's 300 are late by now."""
+    she.advance_to(2026, 6, 30)
+    she.member_menu("Estive", "Changer le statut")
+    she.hands.type("D")
+    she.press("Ctrl+Return")
+    she.assert_screens(
+        home=[
+            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1850 en retard",
+            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+            silent(4, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+        ],
+        debts=[
+            "5 adhérents doivent 1850",
+            "1250 (4) | 600 (1) | 0 (0)",
+            "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "5 adhérents · dû 1850 · en retard 1850",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2200 (54 % 3) | 0 (0) | 1850 (5)",
+                "– | – | 300 | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2200 · reste 1850",
+            ]
+        },
+    )
+
+
+def next_year_is_called_in_december(she: Treasurer) -> None:
+    """2 × 320 + 3 × 640 + 960 + 160, less Granit's 300. What is owed for 2026 stays in sight, and apart."""
+    she.advance_to(2026, 12, 10)
+    scale = she.dues("Barème").scale
+    she.press("Ctrl+N")
+    she.enter("320", "640", "960", then="Tab")
+    she.hands.type("160")
+    she.press("Ctrl+Return")
+    assert texts(scale.frame.panel.total.figure, scale.frame.panel.total.change) == "3680 · +230"
+    she.home()
+    she.click("Préparer")
+    assert call(she) == "3680 · 7 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
+    she.assert_screens(
+        home=[
+            "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
+            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+        ],
+        debts=[
+            "8 adhérents doivent 5230",
+            "1250 (4) | 600 (1) | 3380 (7)",
+            "Alizé 320 | Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 310",
+            "8 adhérents · dû 5230 · en retard 1850",
+        ],
+        campaigns={
+            2027: [
+                "3680 (7) | 300 (8 % 0) | 3380 (7) | 0 (0)",
+                "320 | 640 | 640 | 960 | 320 | 340 | 160",
+                "7 cotisations · appelé 3680 · reçu 300 · reste 3380",
+            ]
+        },
+        payments="5 paiements · reçu 2500",
+        accounts={
+            2026: [
+                "0 + 7730 (15) − 2500 (5) + 0 = 5230 (8)",
+                "Relevé du 28/02/2026 au 10/12/2026",
+                "1 cotisation d’un adhérent parti: 600",
+            ]
+        },
+    )
+
+
+def two_cheques_come_before_christmas(she: Treasurer) -> None:
+    """Fougère pays 2026 at last, Alizé pays 2027 already."""
+    she.advance_to(2026, 12, 21)
+    deposit_slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
+    she.assert_screens(
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "3 adhérents en retard à relancer · 950 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 950 dus",
+        ],
+        debts=[
+            "7 adhérents doivent 4610",
+            "950 (3) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 310",
+            "7 adhérents · dû 4610 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "– | – | 300 | 500 | 600 | – | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2500 · reste 1550",
+            ]
+        },
+        payments="7 paiements · reçu 3120",
+    )
+    she.click(she.home().figures.dues)  # she last looked at 2026
+    assert she.dues("Campagne").campaign.card.title.text() == "Campagne 2027"
+
+
+def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
+    """Match the statement with the school's September payment, then hand over and lock the year."""
+    she.advance_to(2027, 1, 5)
+    she.import_statement(
+        4488,
+        ("15/09/2026", "VIR SEPA RECU LYCEE COT-2026-0008", 150),
+        ("23/12/2026", "REMISE CHEQUES", 620),
+        ("31/12/2026", "FRAIS TENUE DE COMPTE", -12),
+    )
+    she.press("Return", "Return", "Return")
+    she.assert_screens(
+        bank=[WHOLE, "Solde du 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "2 adhérents en retard à relancer · 800 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
+            " | 160 à venir | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 4460",
+            "800 (2) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 4460 · en retard 1400",
+        ],
+        payments="8 paiements · reçu 3270",
+        accounts={2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"]},
+    )
+    # Members owe 4 460; the bank has 3 270 − 24 more; 2026 earned 4 050, and 3 680 are for the year after.
+    assert balances(she, "2026.zip") == {"411": 4460, "512": 3246, "627": 24, "756": -4050, "487": -3680}
+    assert "15 cotisations, 8 paiements et 2 remises" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
+
+
+def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
+    """Make the file of the year that is shown; the accounts of its FEC that are not at zero."""
+    she.window.context.ask_save = lambda *_args: she.folder / name
+    she.press("Ctrl+E")
+    with zipfile.ZipFile(she.folder / name) as archive:
+        (fec,) = (archive.read(entry).decode("latin-1") for entry in archive.namelist() if "FEC" in entry)
+    head, *lines = (line.split("\t" if "\t" in line else "|") for line in fec.splitlines())
+    sums = Counter[str]()
+    for line in (dict(zip(head, values, strict=True)) for values in lines):
+        debit, credit = (Decimal(line[key].replace(",", ".")) for key in ("Debit", "Credit"))
+        sums[line["CompteNum"][:3]] += debit - credit  # type: ignore[assignment]
+    return {number: Decimal(amount) for number, amount in sums.items() if amount}
+
+
+def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
+    """Fougère owes 2026 again, from that day on: the locked year does not move."""
+    she.advance_to(2027, 1, 18)
+    she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
+    assert cells(she.dues("Banque").bank.account_pane.model, "amount", "state")[0] == "−300 Impayé"
+    assert she.reads_home()[2].startswith("1 ligne de banque sans explication")  # she was called away
+    she.click("Expliquer")
+    she.press("Return")
+    she.assert_screens(
+        bank=[WHOLE, "Solde du 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "3 adhérents en retard à relancer · 1100 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
+            " | 160 à venir | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 4760",
+            "1100 (3) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 4760 · en retard 1700",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2350 (58 % 4) | 0 (0) | 1700 (4)",
+                "– | – | 300 | 500 | 600 | 300 | – | –",
+                "8 cotisations · appelé 4050 · reçu 2350 · reste 1700",
+            ]
+        },
+        payments="8 paiements · reçu 2970",
+        accounts={
+            2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"],
+            2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"],
+        },
+    )
+    assert "Reçu en 2027" not in labels(she.dues("Comptable").accountant.totals), "these 300 left"
+
+
+def estive_comes_back(she: Treasurer) -> None:
+    """Readmit Estive, call its 2027 dues and check the outstanding amounts."""
+    she.advance_to(2027, 4, 1)
+    she.click("Anciens", she.members())
+    she.member_menu("Estive", "Réadmettre")
+    she.press("Ctrl+Return")
+    she.click("Tous", she.members())
+    she.home()
+    she.click("Appeler")  # for 2027, although she last looked at 2026
+    assert call(she).startswith("640 · 1 adhérent à appeler")
+    assert she.notice() == "Cotisation 2027 appelée pour un adhérent de plus"
+    she.assert_screens(
+        home=[
+            "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
+            "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
+            silent(7, 2027),
+        ],
+        members=[
+            "Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
+            " | reste 340 | reste 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 5400",
+            "4760 (7) | 0 (0) | 640 (1)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 1240 | Fougère 620 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 5400 · en retard 4760",
+        ],
+        campaigns={
+            2027: [
+                "4320 (8) | 620 (14 % 1) | 640 (1) | 3060 (6)",
+                "– | 640 | 640 | 960 | 640 | 320 | 340 | 160",
+                "8 cotisations · appelé 4320 · reçu 620 · reste 3700",
+            ]
+        },
+    )
+
+
+def most_pay_in_spring(she: Treasurer) -> None:
+    """Estive pays two years with one cheque, Caillou with one transfer."""
+    she.advance_to(2027, 4, 20)
+    deposit_slip(she, 1240, ("est", "1240", "3001"))
+    she.advance_to(2027, 5, 3)
+    she.import_statement(
+        4946,
+        ("15/04/2027", "VIR SEPA RECU BRUME COT-2027-0002", 640),
+        ("16/04/2027", "VIR SEPA CAILLOU", 940),
+        ("19/04/2027", "VIR SEPA GRANIT COT-2027-0006", 340),
+        ("22/04/2027", "REMISE CHEQUES REM-2027-001", 1240),
+        ("30/04/2027", "VIR SEPA RECU LYCEE COT-2027-0007", 160),
+    )
+    she.press("Return", "Return")
+    she.assert_screens(
+        bank=[WHOLE, "Solde du 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
+        home=[
+            "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
+            "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",
+            silent(7, 2027),
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus en tout",
+        ],
+        debts=[
+            "2 adhérents doivent 2080",
+            "2080 (2) | 0 (0) | 0 (0)",
+            "Dolmen 1460 | Fougère 620",
+            "2 adhérents · dû 2080 · en retard 2080",
+        ],
+        campaigns={
+            2027: [
+                "4320 (8) | 3040 (70 % 6) | 0 (0) | 1280 (2)",
+                "– | – | – | 960 | – | 320 | – | –",
+                "8 cotisations · appelé 4320 · reçu 3040 · reste 1280",
+            ]
+        },
+        payments="13 paiements · reçu 6290",
+        accounts={2027: ["4460 (7) + 640 (1) − 3020 (5) + 0 = 2080 (2)"]},
+    )
+
+
+def two_members_are_late_for_three_years(she: Treasurer) -> None:
+    """Dolmen owes 500 + 960 + 960, Fougère 300 + 320 + 320; nobody has paid 2028."""
+    she.advance_to(2027, 12, 9)
+    she.home()
+    she.click("Préparer")
+    assert call(she).startswith("4320 · 8 adhérents à appeler")
+    she.advance_to(2028, 3, 20)
+    she.assert_screens(
+        home=[
+            "Cotisations 2028 · 0 % · 0 sur 4320 · 4320 en retard",
+            "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
+            silent(7, 2028),
+        ],
+        members=[
+            "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
+            " | reste 640 | reste 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus en tout",
+        ],
+        debts=[
+            "8 adhérents doivent 6400",
+            "6400 (8) | 0 (0) | 0 (0)",
+            "Alizé 320 | Brume 640 | Caillou 640 | Dolmen 2420 | Estive 640 | Fougère 940 | Granit 640 | Lycée 160",
+            "8 adhérents · dû 6400 · en retard 6400",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 3250 (80 % 6) | 0 (0) | 800 (2)",
+                "– | – | – | 500 | – | 300 | – | –",
+                "8 cotisations · appelé 4050 · reçu 3250 · reste 800",
+            ]
+        },
+        payments="13 paiements · reçu 6290",
+        accounts={
+            2026: [SUM_OF_2026],
+            2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé du 01/05/2027 au 31/12/2027"],
+        },
+    )
+    # Brought forward: 4 460 owed, less the 3 680 that were for this year.
+    assert balances(she, "2027.zip") == {"411": 6400, "512": 3020, "756": -4320, "487": -4320, "890": -780}
+    she.reads_accounts(2026)
+    balances(she, "again.zip")
+    assert (she.folder / "again.zip").read_bytes() == (she.folder / "2026.zip").read_bytes()
+
+
+def test_two_years_of_a_treasurer_add_up_on_every_screen(she: Treasurer) -> None:
+    create_scale_and_call_2026(she)
+    three_cheques_go_to_the_bank(she)
+    the_first_statement_is_matched(she)
+    two_headcounts_correct_their_calls(she)
+    estive_leaves_and_still_owes(she)
+    next_year_is_called_in_december(she)
+    two_cheques_come_before_christmas(she)
+    the_year_is_given_to_the_accountant_and_locked(she)
+    a_cheque_of_december_comes_back_in_january(she)
+    estive_comes_back(she)
+    most_pay_in_spring(she)
+    two_members_are_late_for_three_years(she)

@@ -1,0 +1,113 @@
+"""A file goes to the account that it goes on from, and brings no line that another file told in other words."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.bank.importing import (
+    AmbiguousAccountError,
+    ImplausibleStatementError,
+    UnansweredImportQuestionError,
+)
+from secretariat.features.bank.text import format_skipped_line_notices
+from tests.helpers.formats.statement_samples import CFONB_FRANCS
+from tests.helpers.services.bank import APRIL, HEADERS, KNOWN, take
+from tests.helpers.services.import_files import create_association
+from tests.helpers.tables import dump_tables
+
+SAVINGS = HEADERS + "27/04/2026;VIR DU COMPTE COURANT;;500,00;20500,00\n"
+HEAD = "Date;Libellé;Montant\n"
+
+
+@pytest.fixture
+def bank(app: Application) -> Application:
+    return create_association(app)
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (APRIL, SAVINGS),
+        (APRIL, SAVINGS.replace("/04", "/06")),
+        (KNOWN, HEAD + "15/04/2026;INTERETS;7,00\n"),
+        (KNOWN, "Created,Description,Amount\n2026-05-13,ORME,60.00\n2026-05-14,PAYOUT,-60.00\n"),
+    ],
+    ids=["balance", "later balance", "same days", "layout"],
+)
+def test_a_file_that_does_not_go_on_from_the_only_account_is_asked(bank: Application, first: str, second: str) -> None:
+    take(bank, first)
+    before = dump_tables(bank.store)
+    with pytest.raises(AmbiguousAccountError, match="ne fait pas suite"):
+        take(bank, second)
+    assert dump_tables(bank.store) == before
+    take(bank, second, adds_account=True)
+    assert [take(bank, content).added_count for content in (first, second)] == [0, 0]
+
+
+def test_two_accounts_of_one_bank_are_told_apart_by_their_balances(bank: Application) -> None:
+    take(bank, APRIL)
+    take(bank, SAVINGS, adds_account=True)
+    names = [
+        take(bank, f"{HEADERS}27/05/2026;VIR AUBE;;10,00;{balance}\n").statements[0].account
+        for balance in ("20510,00", "2813,78")
+    ]
+    assert (names, bank.bank.statement_issues()) == (["Compte 2", "Compte bancaire"], ())
+
+
+def test_a_line_that_the_bank_lengthens_is_the_same_and_another_name_is_asked(bank: Application) -> None:
+    take(bank, KNOWN)
+    later = HEAD + "17/04/2026;VIR {} COTISATION 2026 MERCI;50,00\n27/04/2026;X;-3,00\n30/04/2026;FRAIS;-1,00\n"
+    with pytest.raises(UnansweredImportQuestionError, match="autre nom"):
+        take(bank, later.format("SORBIER"))
+    assert [take(bank, later.format("ORME")).added_count for _twice in range(2)] == [1, 0]
+
+
+def test_a_line_that_stands_before_its_known_likeness_does_not_take_its_place(bank: Application) -> None:
+    take(bank, KNOWN)
+    assert take(bank, KNOWN.replace("17/04", "17/04/2026;VIR ORME COTISATION 2026 BIS;50,00\n17/04")).added_count == 1
+
+
+def test_a_file_with_a_day_far_ahead_is_refused(bank: Application) -> None:
+    with pytest.raises(ImplausibleStatementError, match="27/04/2062"):
+        take(bank, KNOWN.replace("27/04/2026", "27/04/2062"))
+
+
+def test_an_account_in_francs_takes_neither_euros_nor_cents(bank: Application) -> None:
+    take(bank, CFONB_FRANCS)
+    (account,) = bank.bank.accounts()
+    with pytest.raises(AmbiguousAccountError, match="EUR"):
+        take(bank, KNOWN.replace("Montant", "Montant euros"), account_id=account.id)
+    with pytest.raises(ImplausibleStatementError, match="centimes"):
+        take(bank, KNOWN.replace("50,00", "50,50"), account_id=account.id)
+
+
+def test_what_is_left_out_is_said_and_a_state_is_asked_once(bank: Application) -> None:
+    text = "Date;Libellé;Montant;Devise;État\n13/03/2026;A;-1,00;EUR;Payé\n14/03/2026;B;-2,00;USD;Payé\n"
+    text += "15/03/2026;C;-3,00;EUR;Gelé\n"
+    with pytest.raises(UnansweredImportQuestionError) as asked:
+        take(bank, text)
+    assert asked.value.question.sample == "15/03/2026 · C · -3,00 · EUR · Gelé"
+    assert len(format_skipped_line_notices(take(bank, text, answers={"state gele": "no"}).statements)) == 2
+    assert take(bank, text.replace("/03/", "/04/")).added_count == 1
+
+
+@pytest.mark.parametrize(("balance", "off"), [("130,00", []), ("100,00", [-30])])
+def test_balances_of_the_days_of_the_downloads_are_checked_too(bank: Application, balance: str, off: list[int]) -> None:
+    take(bank, f"Solde au 30/04/2026;150,00\n\n{KNOWN}")
+    later = f"Solde au 26/05/2026;{balance}\n\n{HEAD}27/04/2026;X;-3,00\n23/05/2026;LOYER;-20,00\n"
+    assert [row.finding.amount for row in take(bank, later, account_id=1).findings] == off
+
+
+def test_a_file_that_is_removed_takes_its_answers_along(bank: Application) -> None:
+    text = HEAD + "13/04/2026;VIR ORME;50,00\n"
+    take(bank, text, answers={"sign": "out"})
+    bank.bank.remove_statement(bank.bank.detail().accounts[0].statements[0].id)
+    with pytest.raises(UnansweredImportQuestionError):
+        take(bank, text)
+
+
+def test_the_balance_of_one_day_in_two_files_proves_nothing(bank: Application) -> None:
+    for text in (KNOWN, KNOWN.replace("/04/", "/05/")):
+        take(bank, f"Solde au 30/09/2026;150,00\n\n{text}", account_id=1 if text != KNOWN else None)
+    assert not bank.bank.detail().accounts[0].has_two_balances

@@ -1,0 +1,36 @@
+"""Two seats on a server accept the same lines, the second while the first has written all and not yet committed."""
+
+from __future__ import annotations
+
+from concurrent.futures import Future, ThreadPoolExecutor
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import text
+
+from secretariat.application import Application
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.bank.service.match_recording import AlreadyMatchedError
+from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
+from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.workstations import other_workstation
+
+
+@pytest.mark.parametrize("target", [pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
+def test_the_second_seat_waits_for_the_first_and_is_told_who_was_quicker(
+    app: Application, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    prepare_with_dues(app)
+    rows, second = import_bank_lines(app, BRUME, CAILLOU), list[Future[Decimal]]()
+
+    def before_the_commit(unit: WriteUnit) -> None:
+        second.append(pool.submit(accept_first_proposals, other, *rows))
+        while not unit.session.scalar(text("SELECT count(*) FROM pg_locks WHERE NOT granted")):
+            assert not second[0].done(), "it did not wait"
+
+    with other_workstation(app) as other, ThreadPoolExecutor() as pool:
+        monkeypatch.setattr(app.store, "commit_validators", (*app.store.commit_validators, before_the_commit))
+        assert accept_first_proposals(app, *rows) == 900
+        with pytest.raises(AlreadyMatchedError, match="Camille Morel"):
+            second[0].result()
+    assert (len(app.dues.payments()), app.bank.unmatched_lines()) == (2, ())

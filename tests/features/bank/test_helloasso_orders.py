@@ -1,0 +1,128 @@
+"""An order of HelloAsso becomes member, due and payment, and is given back when a later file says so."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.members.importing.rows import ImportMembers
+from tests.helpers.services.bank_sample import accept_first_proposals
+from tests.helpers.services.dues_sample import prepare_with_dues
+
+pytestmark = pytest.mark.both_databases
+
+ORDERS = """\
+Référence commande;Montant total;Date du paiement;Statut du paiement;Versé;Nom payeur;Prénom payeur;Email payeur;\
+Raison sociale;Campagne;Moyen de paiement
+1;600,00;15/05/2027 10:12:00;Payé;Non;Martin;Luc;luc@ailleurs.example;Atelier Brume;Adhésion 2027;Carte bancaire
+2;300,00;16/05/2027 11:00:00;Refusé;Non;Neuve;Anne;anne@sureau.example;Sureau SAS;Adhésion 2027;Carte bancaire
+3;300,00;17/05/2027 11:00:00;Payé;Non;Neuve;Anne;anne@sureau.example;Sureau SAS;Adhésion 2027;Carte bancaire
+4;300,00;18/05/2027 11:00:00;Payé;Non;Odin;Hugo;hugo@ecume.example;;Adhésion 2027;Carte bancaire
+"""
+
+
+@pytest.fixture
+def orders(app: Application, tmp_path: Path) -> Path:
+    prepare_with_dues(app)
+    (file := tmp_path / "paiements.csv").write_text(ORDERS, encoding="utf-8")
+    app.bank.import_file(file)
+    return file
+
+
+def join(app: Application, orders: Path) -> None:
+    payers = tuple(row.line.email for row in app.bank.detail().accounts[0].unknown_payer_lines)
+    source = app.imports.read_source(orders, payers=payers)
+    report = app.imports.preview(source)
+    assert [(line.line, line.name) for line in report.lines] == [(4, "Sureau SAS"), (5, "Hugo Odin")]
+    app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+
+
+def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: Application, orders: Path) -> None:
+    join(app, orders)
+    assert app.dues.payments() == (), "the money is the bank's to record"
+    row = app.bank.unmatched_lines()[1]
+    assert (row.proposals[0].shares[0].is_called, row.is_certain) == (True, False)
+    accept_first_proposals(app, row)
+    (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
+    assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
+    app.dues.record_headcounts(RecordHeadcounts(counts={due.id: 12}))
+    app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due.due_id: Decimal(300)}))
+    (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
+    assert (due.price, due.change, due.outcome.name) == (600, 300, "CORRECTED")
+
+
+def test_an_order_is_the_same_once_it_was_paid_out(app: Application, orders: Path) -> None:
+    later = ORDERS.replace(";Non;", ";Oui;").replace("Adhésion 2027", "Adhésions")
+    assert app.bank.import_file(later.encode()).added_count == 0
+    assert app.bank.import_file(ORDERS.replace("\n4;", "\n5;").encode()).added_count == 1, "another order"
+
+
+def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: Application, orders: Path) -> None:
+    accept_first_proposals(app, app.bank.unmatched_lines()[0])
+    later = ORDERS.replace("12:00;Payé", "12:00;Remboursé").replace("Refusé", "Remboursé").encode()
+    assert [app.bank.import_file(later).added_count for _twice in range(2)] == [1, 0]
+    (row,) = (row for row in app.bank.unmatched_lines() if row.line.amount < 0)
+    assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)
+    accept_first_proposals(app, row)
+    assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
+
+
+def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600) -> bytes:
+    """Return a HelloAsso export with one payment by Atelier Brume, which owes 600."""
+    return (
+        "Référence commande;Montant total;Date du paiement;Statut du paiement;Nom payeur;Prénom payeur;Email payeur;"
+        "Raison sociale;Campagne;Type de campagne;Montant du tarif;Don supplémentaire\n"
+        f"1;{price + extra_gift},00;15/05/2027 10:12:00;Payé;Martin;Luc;luc@ailleurs.example;"
+        f"Atelier Brume;Voile;{campaign_type};{price},00;{extra_gift},00\n"
+    ).encode()
+
+
+@pytest.mark.parametrize(
+    ("campaign_type", "heading"),
+    [("Billetterie", BankCategory.EVENT), ("Don", BankCategory.GIFT), ("Boutique", BankCategory.OTHER)],
+)
+def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
+    app: Application, campaign_type: str, heading: BankCategory
+) -> None:
+    """TRE-02."""
+    prepare_with_dues(app)
+    app.bank.import_file(payment_export(campaign_type))
+    (row,) = app.bank.unmatched_lines()
+    assert [share.heading for proposal in row.proposals for share in proposal.shares] == [heading]
+    assert not row.is_certain
+
+
+@pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(BankCategory.GIFT, 20)])])
+def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
+    app: Application, extra_gift: int, gift_shares: list[tuple[BankCategory, int]]
+) -> None:
+    """TRE-02."""
+    prepare_with_dues(app)
+    app.bank.import_file(payment_export("Adhésion", extra_gift=extra_gift))
+    dues, *others = app.bank.unmatched_lines()[0].proposals[0].shares
+    assert (dues.kind, dues.amount, dues.left) == (MatchKind.PAYMENT, 600, 0)
+    assert [(share.heading, share.amount) for share in others] == gift_shares
+
+
+def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Application) -> None:
+    prepare_with_dues(app)
+    without_reference = (payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
+    assert [app.bank.import_file(export).added_count for export in without_reference] == [1, 0]
+
+
+def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Application) -> None:
+    """TRE-02."""
+    prepare_with_dues(app)
+    app.bank.import_file(payment_export("Adhésion", price=580, extra_gift=20))
+    (row,) = app.bank.unmatched_lines()
+    assert [(share.heading, share.amount) for share in row.proposals[0].shares] == [
+        (None, 580),
+        (BankCategory.GIFT, 20),
+    ]
+    accept_first_proposals(app, row)
+    assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [20]

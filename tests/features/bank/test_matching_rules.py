@@ -1,0 +1,273 @@
+"""What a line of the bank may be, and when that is certain."""
+
+from __future__ import annotations
+
+import os
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.rules.match_proposal_types import (
+    PROBABLE_SCORE,
+    BankMatchProposal,
+    MatchProof,
+    needs_explicit_choice,
+)
+from secretariat.features.bank.rules.matching_engine import propose_matches
+from secretariat.features.bank.rules.matching_input_types import (
+    BankMovement,
+    ExpectedTicketPayment,
+    MatchableDue,
+    MatchableMember,
+    MatchablePayment,
+    MatchingContext,
+    PastMatch,
+    UnmatchedDeposit,
+)
+from secretariat.features.bank.text import format_match_clue, format_match_proof
+from tests.helpers.bank_year import SimulatedBankYear, score_matching
+
+MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
+MEMBERS = (
+    MatchableMember(1, "Ardoise Cloud SAS", people=("Karim Khelifi",), identifiers=("karim@ardoise.example",)),
+    MatchableMember(2, "Orme"),
+    MatchableMember(3, "Orme Conseil"),
+    MatchableMember(4, "Société Nouvelle des Ateliers de Belle-Rive"),
+    MatchableMember(5, "Mistral Capteurs", parent_id=9),
+    MatchableMember(6, "Horizon Libre", parent_id=9),
+    MatchableMember(7, "Dupont"),
+    MatchableMember(8, "Dupont"),
+)
+DUES = tuple(
+    MatchableDue(10 + member.id, member.id, f"COT-2027-000{member.id}", 2027, date(2027, 1, 4), Decimal(600))
+    for member in MEMBERS
+)
+
+
+def line(text: str, amount: object = 600, *, id_: int = 1, day: date = MAY, **others: Any) -> BankMovement:
+    return BankMovement(id_, day, Decimal(str(amount)), text, **others)
+
+
+def first(movement: BankMovement, **context: Any) -> BankMatchProposal:
+    return propose_matches([movement], MatchingContext(**{"members": MEMBERS, "dues": DUES, **context}))[movement.id][0]
+
+
+def paid_before(*party_ids: int) -> list[PastMatch]:
+    return [PastMatch(line("VIR CASSIN", day=date(2026, 6, 4), iban=IBAN), party_ids)]
+
+
+@pytest.mark.parametrize("written", ["COT-2027-0001", "cot 2027 0001", "REF:COT20270001", "Cotisation n° 2027-0001"])
+def test_the_number_of_a_call_is_certain_however_it_is_spaced(written: str) -> None:
+    proposal = first(line(f"VIR SEPA RECU ARDOISE CLOUD {written}"))
+    assert (proposal.is_certain, format_match_proof(proposal), proposal.shares[0].due_id) == (True, "Référence lue", 11)
+
+
+def test_a_member_that_is_called_by_its_first_word_is_proposed_and_not_certain() -> None:
+    proposal = first(line("VIR SEPA RECU VIGIE"), members=(MatchableMember(1, "Vigie Technologies"),), dues=DUES[:1])
+    assert (proposal.is_certain, proposal.shares[0].party_id) == (False, 1)
+
+
+def test_a_mistyped_number_gives_way_to_the_name_and_is_not_certain() -> None:
+    proposal = first(line("VIR ARDOISE CLOUD COT-2027-0002"))
+    assert (proposal.is_certain, proposal.shares[0].party_id) == (False, 1)
+    assert proposal.clues[-1].verdict == "against"
+
+
+@pytest.mark.parametrize("text", ["VIR FIDUCIAIRE DU VAL COT-2027-0007", "VIR DUPONT COT-2027-0007"])
+def test_a_number_from_a_stranger_or_from_one_of_two_namesakes_is_only_probable(text: str) -> None:
+    proposal = first(line(text))
+    assert (proposal.is_certain, proposal.score >= PROBABLE_SCORE, proposal.shares[0].party_id) == (False, True, 7)
+
+
+@pytest.mark.parametrize(
+    ("text", "party_id"),
+    [
+        ("VIR ORME CONSEIL", 3),
+        ("VIR ORME", 2),
+        ("VIR SOCIETE NOUVELLE DES ATELIE ADHESION", 4),
+        ("M KHELIFI KARIM", 1),
+        ("VIR SAS ARDOISECLOUD", 1),
+        ("VIR ORME COTISATION HORIZON LIBRE", 6),
+    ],
+)
+def test_a_name_is_probable_whole_cut_short_or_that_of_a_contact(text: str, party_id: int) -> None:
+    proposal = first(line(text))
+    assert (proposal.shares[0].party_id, proposal.score >= PROBABLE_SCORE, proposal.is_certain) == (
+        party_id,
+        True,
+        False,
+    )
+
+
+def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
+    proposal = first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(2))
+    assert (proposal.is_certain, proposal.proof, proposal.shares[0].party_id) == (True, MatchProof.PAYER, 2)
+    assert format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ") == "a déjà payé pour lui le 4 juin 2026"
+
+
+@pytest.mark.parametrize("text", ["DON", "STAND SALON", "FACTURE 118", "COTISATION 2028", "POUR ARDOISE CLOUD"])
+def test_a_known_payer_who_speaks_of_something_else_is_not_certain(text: str) -> None:
+    assert not first(line(f"VIR CASSIN {text}", iban=IBAN), lessons=paid_before(2)).is_certain
+
+
+def test_money_that_came_before_its_call_is_not_certain_and_says_so() -> None:
+    proposal = first(line("VIR CASSIN", iban=IBAN, day=date(2026, 12, 20)), lessons=paid_before(2))
+    assert (proposal.is_certain, proposal.clues[-1].verdict) == (False, "against")
+
+
+def test_a_payer_whose_group_owes_just_as_much_is_not_certain() -> None:
+    assert not first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(5)).is_certain
+
+
+def test_money_for_several_members_is_shared_and_never_certain() -> None:
+    proposal = first(line("VIR CASSIN FILIALES", 1200, iban=IBAN), lessons=paid_before(5, 6))
+    assert ([share.due_id for share in proposal.shares], proposal.is_certain) == ([15, 16], False)
+
+
+def test_what_exceeds_the_dues_is_the_meal_that_the_text_names_or_else_credit() -> None:
+    meal, more = (first(line(f"VIR ORME {text}", 648)).shares[1] for text in ("ADHESION+REPAS", ""))
+    assert (meal.heading, meal.amount) == (BankCategory.EVENT, 48)
+    assert (more.kind, more.party_id, more.due_id, more.amount) == (MatchKind.PAYMENT, 2, None, 48)
+
+
+def test_the_same_call_paid_twice_is_certain_once() -> None:
+    twice = [line("VIR ORME COT-2027-0002", id_=id_, day=MAY + timedelta(days=id_)) for id_ in (2, 1)]
+    proposals = propose_matches(twice, MatchingContext(members=MEMBERS, dues=DUES))
+    assert [(proposals[id_][0].is_certain, proposals[id_][0].shares[0].due_id) for id_ in (1, 2)] == [
+        (True, 12),
+        (False, None),
+    ]
+
+
+def test_a_payment_that_was_typed_before_comes_first_and_keeps_another_due_from_being_certain() -> None:
+    typed = MatchablePayment(40, "PAI-2027-0001", "Orme", MAY - timedelta(days=2), Decimal(600), (2,), (3,))
+    proposal = first(line("VIR ORME COT-2027-0002"), payments=[typed])
+    assert (proposal.shares[0].payment_id, proposal.is_certain) == (40, False)
+
+
+def test_a_deposit_slip_is_certain_by_its_number_and_probable_by_its_total() -> None:
+    deposit_slips = [UnmatchedDeposit(3, "REM-2027-011", MAY - timedelta(days=2), Decimal(1850), 3)]
+    named, other = (
+        first(line(text, 1850), deposit_slips=deposit_slips) for text in ("REMISE CHEQUES BORDEREAU 11", "REM CHQ 4471")
+    )
+    assert (named.is_certain, other.is_certain, other.shares[0].slip_id) == (True, False, 3)
+
+
+def test_a_cheque_that_comes_back_is_found_by_its_number() -> None:
+    cheques = [
+        MatchablePayment(id_, "", "", MAY, Decimal(600), (id_,), (), f"517772{id_}", is_cheque=True) for id_ in (1, 2)
+    ]
+    proposal = first(line("CHQ IMPAYE 5177721 SANS PROVISION", -600), payments=cheques)
+    assert (proposal.shares[0].kind, proposal.shares[0].payment_id, proposal.is_certain) == (MatchKind.BOUNCE, 1, False)
+
+
+def test_the_same_text_is_proposed_next_month_then_certain() -> None:
+    before = [
+        PastMatch(
+            line(f"PRLV SCI LOYER {name} 2027", -820, day=date(2027, month, 5)),
+            heading=BankCategory.OTHER,
+            label="Loyer",
+        )
+        for month, name in ((3, "MARS"), (4, "AVRIL"))
+    ]
+    once, twice = (first(line("PRLV SCI LOYER MAI 2027", -820), lessons=history) for history in (before[1:], before))
+    assert (once.is_certain, once.shares[0].label) == (False, "Loyer")
+    assert (twice.is_certain, format_match_proof(twice)) == (True, "Comme en avril")
+    assert not first(line("PRLV SCI LOYER MAI 2027", -8200), lessons=before).is_certain
+
+
+def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> None:
+    assert first(line("Cotisation", email="Karim@ardoise.example", is_online=True)).proof is MatchProof.EMAIL
+    twice = [line("Billet", 15, id_=id_, email="sami@quartz.example", is_online=True) for id_ in (1, 2)]
+    proposals = propose_matches(
+        twice, MatchingContext(tickets=[ExpectedTicketPayment("sami@quartz.example", Decimal(15), "Petit déjeuner")])
+    )
+    assert [proposals[id_][0].is_certain for id_ in (1, 2)] == [True, False]
+
+
+@pytest.mark.parametrize("name", ["Fatou N’Dour", "Fatou Ndour", "Awa N’Dour", "Awa Ndour"])
+def test_a_place_is_proposed_however_the_bank_spells_the_name_and_is_never_certain(name: str) -> None:
+    context, called = (
+        MatchingContext(tickets=[ExpectedTicketPayment("", Decimal(15), "Gala", ((7, Decimal(15)),), (name,))]),
+        name.split()[0],
+    )
+    for text, count in ((f"{called} NDOUR", 1), (f"N DOUR {called}", 1), (f"{called} NDOURA", 0), ("ALI NDOUR", 0)):
+        proposals = propose_matches([line(f"VIR SEPA {text}", 15)], context)[1]
+        assert [proposal.is_certain for proposal in proposals if proposal.shares[0].registration_id] == [
+            False
+        ] * count, text
+
+
+def test_what_helloasso_pays_out_is_certain_when_its_payments_add_up_to_it() -> None:
+    online = [(MAY - timedelta(days=days), Decimal(amount)) for days, amount in ((50, 70), (9, 300), (3, 45))]
+    right, wrong = (first(line("VIR HELLOASSO", amount), online=online) for amount in (345, 340))
+    assert (right.is_certain, wrong.is_certain, wrong.shares[0].heading) == (True, False, BankCategory.TRANSFER)
+
+
+def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> None:
+    for truth, proposals in SimulatedBankYear(3).iter_proposals():
+        for proposal in proposals:
+            assert sum(share.amount for share in proposal.shares) == truth.line.amount
+            assert 0 < len([format_match_clue(clue, "EUR") for clue in proposal.clues]) <= 4
+
+
+def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wrong() -> None:
+    scores = score_matching(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
+    assert scores["wrong"] == 0
+    assert scores["right"] >= 0.9 * scores["lines"]
+
+
+def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess() -> None:
+    (paid_out,) = propose_matches(
+        [BankMovement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], MatchingContext()
+    )[1]
+    assert (paid_out.shares[0].heading, paid_out.is_certain) == (BankCategory.TRANSFER, False)
+    assert needs_explicit_choice([paid_out]), "those who paid there would stay late"
+    paid_out = first(line("VIR HELLOASSO", 300), online=[(MAY, Decimal(300))])
+    assert (needs_explicit_choice([paid_out]), needs_explicit_choice([paid_out, paid_out])) == (False, True)
+
+
+def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
+    line = BankMovement(1, MAY, Decimal(600), "VIR SEPA RECU HELLOASSO")
+    lessons = [
+        PastMatch(line._replace(booked_on=MAY.replace(month=month)), heading=BankCategory.TRANSFER) for month in (3, 4)
+    ]
+    (paid_out,) = propose_matches([line], MatchingContext(lessons=lessons))[1]
+    assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")
+
+
+@pytest.mark.parametrize("reference", ["", "COT-2027-0002"])
+@pytest.mark.parametrize("purpose", ["DON", "DONATION", "MÉCÉNAT", "SPONSORING", "PARRAINAGE", "FORMATION", "STAGE"])
+def test_a_gift_sponsoring_or_training_is_never_certain_as_dues(purpose: str, reference: str) -> None:
+    """TRE-02."""
+    assert not first(line(f"VIR ORME {purpose} {reference}", iban=IBAN), lessons=paid_before(2)).is_certain
+
+
+def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain() -> None:
+    members = (MatchableMember(1, "Vigie Formation"),)
+    assert first(line("VIR VIGIE FORMATION COT-2027-0001"), members=members, dues=DUES[:1]).is_certain
+
+
+@pytest.mark.parametrize(
+    ("campaign_type", "proof"), [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET), ("Don", None)]
+)
+def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
+    campaign_type: str, proof: MatchProof | None
+) -> None:
+    """TRE-02."""
+    email = "karim@ardoise.example"
+    payment = line(f"Voile (type : {campaign_type})", email=email, is_online=True)
+    proposal = first(payment, tickets=[ExpectedTicketPayment(email, Decimal(600), "Voile")])
+    assert (proposal.proof, proposal.is_certain) == (proof, proof is not None)
+
+
+@pytest.mark.parametrize(
+    ("text", "is_gift"),
+    [("VIR ARDOISE CLOUD DON", True), ("VIR ARDOISE CLOUD COTISATION ET DON", False), ("VIR DON BOSCO", False)],
+)
+def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: str, is_gift: bool) -> None:
+    proposal = first(line(text), members=(MEMBERS[0], MatchableMember(2, "Don Bosco")))
+    assert (proposal.shares[0].heading is BankCategory.GIFT) is is_gift

@@ -1,0 +1,383 @@
+"""« Banque » on the demonstration: a statement comes in, and is explained with the keys."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton
+
+from secretariat.application import Application
+from secretariat.core.locale_formatting import format_date, format_month_year
+from secretariat.core.money import EUR
+from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute, PaymentsRoute
+from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.rules.match_proposal_types import build_category_share
+from secretariat.features.bank.ui.reconciliation_view import BankView
+from secretariat.features.bank.ui.split_editor import LineSplitCard
+from secretariat.features.dues.commands import AdjustDue, CancelPayment
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.grants import granted
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.leaves_home
+READ_MS = 500  # what a line takes to be read
+
+
+def owing(app: Application) -> list[DueRow]:
+    """Members who owe one year, and whose dues are late."""
+    debts = app.dues.debts()
+    return [due for due in debts if due.overdue and sum(debt.party_id == due.party_id for debt in debts) == 1]
+
+
+def statement(app: Application, folder: Path) -> Path:
+    """Three lines that are certain, then a name, dues with a meal, a stranger, a grant and a rent."""
+    transfers = [payment for payment in app.dues.payments() if payment.method is PaymentMethod.TRANSFER]
+    for transfer in transfers[:6]:  # few owe in this small association
+        app.dues.cancel_payment(CancelPayment(id=transfer.id, version=transfer.version, reason="Essai"))
+    dues, balance, rows = owing(app), Decimal(15_000), ["Date;Libellé;Montant;Solde"]
+    lines = [
+        *((f"VIR SEPA RECU {due.name.upper()} {due.reference}", due.balance) for due in dues[:3]),
+        (f"VIR INST RECU {dues[3].name.upper()} COTISATION", dues[3].balance),
+        (f"VIR SEPA RECU {dues[4].name.upper()} ADHESION+REPAS", dues[4].balance + 48),
+        ("VIR SEPA RECU CASSIN PARTICIPATIONS FILIALES", dues[5].balance + dues[6].balance),
+        ("VIR SEPA RECU REGION ARVENNE SUBV 2027-0418", Decimal(8_000)),
+        ("PRLV SEPA SCI DES ATELIERS MAI", Decimal(-820)),
+    ]
+    for text, amount in lines:
+        balance += amount
+        rows.append(f"{app.today};{text};{amount:.2f};{balance:.2f}".replace(".", ","))
+    file = folder / "mai.csv"
+    file.write_text("\n".join(rows), encoding="utf-8")
+    return file
+
+
+def shown(window: MainWindow) -> BankView:
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    assert page.bank.isVisible()
+    return page.bank
+
+
+def notice(window: MainWindow) -> str:
+    return " ".join(window.overlay.notice.text.text().split())
+
+
+@pytest.fixture
+def view(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> BankView:
+    opened.go_to(BankLinesRoute(statement(get_app(opened), tmp_path)))
+    hands.wait(READ_MS)
+    return shown(opened)
+
+
+def press(hands: SimulatedUser, *keys: str) -> None:
+    for key in keys:
+        hands.press(key)
+        hands.wait(READ_MS)
+
+
+def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands: SimulatedUser, view: BankView) -> None:
+    app = get_app(opened)
+    dues = owing(app)
+    assert view.certain.accept.text() == "Accepter les 3"
+    assert view.account_pane.title.text() == f"Relevé de {format_month_year(app.today)}"
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+    press(hands, "Return")
+    assert (notice(opened)[:18], view.line.title.text()) == ("3 lignes acceptées", "Ligne 1 sur 5")
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+    press(hands, "Return", "Return", "R")
+    assert_accessible(view)
+    hands.type(dues[5].number)
+    hands.press("Tab")
+    hands.type(f"{dues[5].balance:.0f}")
+    hands.press("Return", "Tab")
+    hands.type(dues[6].number)
+    hands.press("Tab")
+    press(hands, "Return", "N", "S", "N", "A")
+    hands.type("Loyer")
+    press(hands, "Return")
+    assert view.done.title.text() == "Tout est rapproché."
+    assert view.done.text.text() == (
+        f"Rien ne manque depuis le {format_date(app.today)}, et le solde est celui de la banque."
+    )
+    assert owing(app) == dues[7:]
+    classed = [
+        (share.heading, share.label) for row in app.bank.matched_lines() for share in row.shares if share.heading
+    ]
+    assert classed == [(BankCategory.EVENT, ""), (BankCategory.GRANT, ""), (BankCategory.OTHER, "Loyer")]
+
+
+def test_a_doubled_key_or_click_decides_nothing_that_was_not_seen(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    hands.press_twice("Return")
+    assert len(get_app(opened).bank.unmatched_lines()) == 5
+    hands.wait(READ_MS)
+    hands.double_click(view.line.match)
+    assert len(get_app(opened).bank.unmatched_lines()) == 4
+    hands.wait(view._input_guard.interval())
+    press(hands, "R")
+    assert view.line.split_card is not None
+    last = get_app(opened).history(limit=1)[0].id
+    hands.double_click(view.line.split_card.save)
+    assert (len(get_app(opened).bank.unmatched_lines()), get_app(opened).history(limit=2)[1].id) == (3, last)
+
+
+def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    app = get_app(opened)
+    first, before = app.bank.unmatched_lines()[0], app.dues.debts()
+    press(hands, "Space", "Return")
+    assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
+    press(hands, "Ctrl+Z")
+    assert [due.balance for due in app.dues.debts()] == [due.balance for due in before]
+    assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Accepter les 2")
+
+
+def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    header, waiting = view.certain.table.horizontalHeader(), get_app(opened).bank.unmatched_lines()
+    QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
+    press(hands, "Return")
+    assert (len(view.certain.unticked), get_app(opened).bank.unmatched_lines()) == (3, waiting)
+    press(hands, "Ctrl+A")
+    assert view.certain.accept.text() == "Accepter les 3"
+
+
+def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    app = get_app(opened)
+    other = owing(app)[8]
+    press(hands, "Return", "/")
+    hands.type(other.number)
+    press(hands, "Return")
+    assert view.line.proposals[0].shares[0].party_id == other.party_id
+    assert len(app.bank.unmatched_lines()) == 5
+    press(hands, "Esc", "Esc", "I")
+    (ignored,) = (row for row in app.bank.matched_lines() if row.shares[0].kind is MatchKind.IGNORED)
+    view.account_pane.table.select_id(ignored.id)
+    hands.wait(READ_MS)
+    hands.click(
+        next(
+            button for button in view.line.findChildren(type(view.line.match)) if button.text() == "Remettre à décider"
+        )
+    )
+    assert ignored.id in {row.id for row in app.bank.unmatched_lines()}
+
+
+def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    press(hands, "Return", "R")
+    hands.type("12")
+    press(hands, "Ctrl+Return")
+    assert view.line.split_card is not None
+    assert "à répartir" in view.line.split_card.problem.text.text()
+    assert (view.line.split_card.parts[0].amount.value(), len(get_app(opened).bank.unmatched_lines())) == (12, 5)
+
+
+def test_a_share_that_is_typed_over_still_pays_its_place(opened: MainWindow, view: BankView) -> None:
+    row = next(unmatched for unmatched in get_app(opened).bank.unmatched_lines() if unmatched.line.amount > 0)
+    share = build_category_share(row.line.amount, BankCategory.EVENT, "Atelier")._replace(registration_id=7)
+    card = LineSplitCard(row, [share], (), EUR)
+    card.setParent(view)
+    assert card.parts[0].read_share() == share
+
+
+def test_who_accepts_what_a_colleague_just_did_is_told(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    app = get_app(opened)
+    with other_workstation(app) as other:
+        accept_first_proposals(other, other.bank.unmatched_lines()[0])
+    view.certain.accept.click()
+    hands.wait(READ_MS)
+    assert "Basile Cordier" in notice(opened)
+    assert view.certain.accept.text() == "Accepter les 2"
+
+
+def test_a_statement_dropped_on_any_page_comes_here_and_twice_brings_nothing(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    file = statement(get_app(opened), tmp_path)
+    for message in ("8 nouvelles lignes.", "Rien de nouveau : ces 8 lignes sont déjà là."):
+        opened.go_to(HomeRoute())
+        opened.opening.open_or_import(file)
+        hands.wait(READ_MS)
+        assert (shown(opened).certain.isVisible(), notice(opened)) == (True, message)
+
+
+def test_what_a_file_does_not_tell_is_asked_and_its_balance_is_typed(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    view = shown(opened)
+    assert view.empty.isVisible()
+    file = tmp_path / "autre.csv"
+    file.write_text("Date;Texte;Somme\n22/03/2027;VIR;12,00\n", encoding="utf-8")
+    view.import_panel.import_file(file)
+    hands.wait(READ_MS)
+    assert view.import_panel.question.isVisible()
+    press(hands, "Return")
+    hands.type("112", into=view.account_pane.balance)
+    last = get_app(opened).history(limit=1)[0].id
+    with hands.slow_computer():
+        hands.press("Return", "Return")
+    hands.wait(READ_MS)
+    assert get_app(opened).history(limit=2)[1].id == last
+    assert [account.balance for account in get_app(opened).bank.accounts()] == [112]
+    assert not view.account_pane.balance.isVisible()
+
+
+def test_a_narrow_window_has_one_column_and_the_same_keys(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    opened.resize(911, 500)
+    hands.wait(READ_MS)
+    assert (view.account_pane.isVisible(), view.chips.chip("open").text()) == (False, "À décider 5")
+    assert view.certain.accept.isVisible()
+    assert view.chips.parentWidget().isAncestorOf(view.certain.accept)  # type: ignore[union-attr]
+    assert_no_cut_text(view, allow_elided=True)
+    press(hands, "Return", "Down", "Return")
+    assert (view.line.title.text(), view.certain.accept.isVisible()) == ("Ligne 2 sur 4", False)
+    assert_no_cut_text(view, allow_elided=True)
+
+
+def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
+    opened: MainWindow, hands: SimulatedUser, view: BankView
+) -> None:
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    for part in ("payments", "bank"):
+        hands.click(page.tabs._tabs[part])
+        hands.wait(READ_MS)
+    press(hands, "Return")
+    assert len(get_app(opened).bank.unmatched_lines()) == 5
+
+
+def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    app = get_app(opened)
+    first_statement = (
+        "Date;Libellé;Montant\n13/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n"
+    )
+    app.bank.import_file(first_statement.encode(), file_name="avril.csv")
+    (tmp_path / "autre.csv").write_text("Date;Texte;Somme\n17/04/2026;VIR SORBIER;50,00\n", encoding="utf-8")
+    opened.go_to(BankLinesRoute(tmp_path / "autre.csv"))
+    hands.wait(READ_MS)
+    view = shown(opened)
+    hands.press_twice("Return")
+    hands.wait(READ_MS)
+    assert (view.import_panel.question.isVisible(), "autre nom" in view.import_panel.question.text()) == (True, True)
+    press(hands, "Return")
+    assert len(app.bank.lines()) == 4
+    assert "SORBIER" in view.account_pane.status_label.text()
+    view.account_pane.files.click()
+    view.account_pane.files_menu.actions()[0].trigger()
+    view.account_pane.files_menu.close()
+    hands.wait(READ_MS)
+    assert (len(app.bank.lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
+    assert not view.line.category_buttons[BankCategory.GRANT].isVisible(), "money that was spent is no grant"
+
+
+def test_the_demonstration_offers_a_statement_to_try(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    hands.click(shown(opened).sample)
+    hands.wait(READ_MS)
+    assert (notice(opened), shown(opened).certain.isVisible()) == ("7 nouvelles lignes.", True)
+
+
+def test_orders_of_people_who_join_lead_on_to_their_records(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    asked: list[object] = []
+    opened.context.go_to = asked.append
+    for name, product in (("repas", "Repas"), ("adhesions", "Adhésion")):
+        file = tmp_path / f"{name}.csv"
+        file.write_text(f"Date;Nom;Email;Formule;Montant\n22/03/2027;Odin;{name}@x.example;{product};61,00\n", "utf-8")
+        shown(opened).import_panel.import_file(file)
+        hands.wait(READ_MS)
+    assert asked == [MembersImportRoute(file, ("adhesions@x.example",))]
+
+
+def test_enter_takes_no_guess_until_it_is_chosen(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = get_app(opened)
+    due = owing(app)[0]
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=due.called + 17, reason="Essai"))
+    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{due.balance + 17:.0f},00")
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    assert_no_cut_text(shown(opened), allow_elided=True)
+    press(hands, "Return")
+    assert len(app.bank.unmatched_lines()) == 1
+    press(hands, "1", "Return")
+    assert not app.bank.unmatched_lines()
+
+
+def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
+    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    app, asked = get_app(opened), []
+    monkeypatch.setattr(opened.context, "ask_open", lambda _owner, title, *_kinds: asked.append(title))
+    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;613,00")
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    press(hands, "Return", "Ctrl+I")
+    assert (len(app.bank.unmatched_lines()), asked) == (1, ["Importer un relevé"])
+    press(hands, "1", "Return")
+    assert not app.bank.unmatched_lines()
+
+
+def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = get_app(opened)
+    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")
+    opened.go_to(PaymentsRoute())
+    hands.wait(READ_MS)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    next(button for button in page.tabs.findChildren(QAbstractButton) if button.isChecked()).setFocus()
+    press(hands, "Right", "Right")
+    assert page.tabs.current() == "subsidies"
+
+
+def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: SimulatedUser) -> None:
+    get_app(opened).import_sample_statement()
+    opened.go_to(PaymentsRoute())
+    hands.wait(READ_MS)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    hands.press("Ctrl+PgDown")
+    hands.wait(READ_MS)
+    assert page.bank.isAncestorOf(opened.focusWidget())
+    hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
+    assert page.tabs.current() == "debts"
+
+
+def test_the_grant_that_a_line_pays_is_told(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:
+    app, file = get_app(opened), tmp_path / "mai.csv"
+    granted(app, 4321, funder="Ademe")
+    file.write_text(f"Date;Libellé;Débit;Crédit\n{app.today};VIR ADEME;;4321,00", encoding="utf-8")
+    opened.go_to(BankLinesRoute(file))
+    hands.wait(READ_MS)
+    press(hands, "N", "S")
+    assert "pour « Animation" in notice(opened)

@@ -1,0 +1,208 @@
+"""« Engagements » and « Presse et partenaires » in the window, by the keyboard."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QMenu
+from pytestqt.qtbot import QtBot
+
+from secretariat.core.routes import ChartersRoute, MemberRoute, MembersRoute, NewPressReleaseRoute, PreviousPageRoute
+from secretariat.features.charters.commands import RecordLobbyingApproach
+from secretariat.features.charters.ui.page import ChartersPage
+from secretariat.features.dashboard.todos import TodoItem
+from secretariat.features.dashboard.ui.page import DashboardLoader
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.validated_form_grid import set_control_value
+from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page, open_press_page
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown, settle, until
+
+pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
+
+
+def to_ask(page: ChartersPage) -> list[str]:
+    assert page.detail is not None
+    return [line.name for line in page.detail.to_ask]
+
+
+def alone(page: ChartersPage) -> list[str]:
+    """Return the numbers of the members still to be asked."""
+    assert page.detail is not None
+    return [line.number for line in page.detail.to_ask]
+
+
+def test_signatures_are_typed_in_a_row_and_keep_their_day_but_not_the_leave(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = open_charters_page(opened)
+    first, second, *others = alone(page)
+    hands.press("Ctrl+N")
+    hands.type(first)
+    hands.press("Return", "Return")
+    hands.type("hier")
+    hands.press("Return", "Space", "Ctrl+Return")
+    hands.type(second)
+    hands.press("Return", "Return", "Ctrl+Return")
+    assert page.detail is not None
+    one, other = (next(line for line in page.detail.lines if line.number == number) for number in (first, second))
+    assert (alone(page), one.is_published, other.is_published) == (others, True, False)
+    assert one.signatures[0].signed_on == other.signatures[0].signed_on < opened.context.today()
+    assert other.signatures[0].signer == other.representative != ""
+
+
+def test_ticks_outlast_searches_and_are_recorded_and_undone_as_one(opened: MainWindow, hands: SimulatedUser) -> None:
+    page = open_charters_page(opened)
+    before = alone(page)
+    hands.press("Ctrl+F")
+    for number in before[:3]:
+        hands.type(number)
+        hands.press("Return", "Space")
+    hands.press("Ctrl+N", "Ctrl+Return")
+    assert (alone(page), page.ticked_ids, page.bulk.isVisible()) == (before[3:], set(), False)
+    opened.undo()
+    settle(opened)
+    assert alone(page) == before
+
+
+def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = open_charters_page(opened)
+    page.edit_charter(is_correction=False)
+    find_open_form(opened).window().activateWindow()
+    hands.type("Nous recyclons. ")
+    hands.press("Ctrl+Return")
+    assert (page.charter.edition.number, len(to_ask(page))) == (3, 40)
+    opened.activateWindow()
+    hands.click(page.card.ask)
+    settle(opened)
+    composer = opened.current_page()
+    assert [recipient.name for recipient in composer.correspondence.addressees] == to_ask(page)  # type: ignore[attr-defined]
+    opened.go_to(PreviousPageRoute())
+    assert (opened.current_page(), opened.header.tab("members").isChecked()) == (page, True)
+
+
+def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
+    opened: MainWindow, hands: SimulatedUser, home: Path
+) -> None:
+    def choose(menu: QMenu, prefix: str) -> None:
+        next(action for action in menu.actions() if action.text().startswith(prefix)).trigger()
+        settle(opened)
+
+    page = open_charters_page(opened)
+    assert page.detail is not None
+    acts, who, site = page.actions_, page.detail.published[0], home / "site.html"
+    for menu, prefix in (
+        (acts.build_publish_menu(), "Liste"),
+        (acts.build_charter_menu(), "Version 1"),
+        (acts.build_signatory_menu(who), "Imprimer"),
+    ):
+        choose(menu, prefix)
+        preview_shown().reject()
+    opened.context.ask_save = opened.context.ask_open = lambda *_args: site
+    choose(acts.build_publish_menu(), "Pour le site")
+    assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
+    choose(acts.build_signatory_menu(who), "Joindre la preuve")
+    opened.activateWindow()
+    choose(acts.build_signatory_menu(page.detail.published[0]), "Noter un retrait")
+    hands.press("Ctrl+Return")
+    (line,) = (line for line in page.detail.lines if line.id == who.id)
+    assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
+
+
+def test_the_list_of_members_and_a_record_lead_to_the_charters(opened: MainWindow, qtbot: QtBot) -> None:
+    app = opened.context.opened
+    line = next(line for line in app.charters.detail(app.charters.charters()[1].id).signatories if line.is_member)
+    opened.go_to(MembersRoute())
+    settle(opened)
+    get_members_page(opened).toolbar.charters.click()
+    assert isinstance(opened.current_page(), ChartersPage)
+    opened.go_to(MemberRoute(line.id))
+    part = get_members_page(opened).inspector.charters
+    until(opened, lambda: part._party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
+    part.entries.lines()[1].click()
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, ChartersPage)
+    assert (page.charter.kind, page.side.name.whole_text(), page.side.state.text) == ("manifesto", line.name, "Signée")
+
+
+def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened: MainWindow) -> None:
+    app = opened.context.opened
+    manifesto = app.charters.charters()[1].id
+
+    def on_first_page() -> tuple[TodoItem, ...]:
+        with ThreadPoolExecutor() as aside:  # the window itself never reads the file
+            return aside.submit(DashboardLoader(app, opened.settings).load).result().lines
+
+    for count in range(1, 9):
+        if count in (1, 8):
+            assert "lobbying" not in [line.key for line in on_first_page()]
+        app.charters.record_approach(
+            RecordLobbyingApproach(pledge_id=manifesto, made_on=app.today, made_by="Léa", official="Maire")
+        )
+    (line,) = (line for line in on_first_page() if line.key == "lobbying")
+    assert line.route == ChartersRoute(manifesto)
+    assert open_charters_page(opened, manifesto).card.strip.isVisible()
+
+
+def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.go_to(NewPressReleaseRoute())
+    settle(opened)
+    form = find_open_form(opened)
+    form.window().activateWindow()
+    assert "40 adhérents" in " ".join(form.value("text").split())
+    hands.type("Un titre")
+    hands.press("Return")
+    hands.type("Un chapeau")
+    hands.press("Ctrl+Return")
+    release_view = opened.current_page().press.current_pane.inspector  # type: ignore[attr-defined]
+    assert release_view.title.text() == "Un titre"
+    release_view.buttons[0].click()
+    settle(opened)
+    text = opened.current_page().correspondence  # type: ignore[attr-defined]
+    assert (text.subtitle, [recipient.exclusion_reason is None for recipient in text.addressees].count(True)) == (
+        "Un titre",
+        5,
+    )
+
+
+def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = open_press_page(opened, "contacts")
+    existing = page.current_pane.list.model.rows[0]
+    hands.press("Ctrl+N")
+    set_control_value(find_open_form(opened).fields["medium"].control, existing.medium[:-1])
+    hands.press("End")
+    hands.type(existing.medium[-1])
+    hands.press("Tab")
+    find_open_form(opened).focus("name")
+    hands.type("Zoe Brun")
+    hands.press("Ctrl+Return")
+    added = page.current_pane.list.table.current_row()
+    assert (added.name, added.area) == ("Zoe Brun", existing.area)
+    hands.press("Del")
+    assert "Zoe Brun" not in [line.name for line in page.current_pane.list.model.rows]
+
+
+def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
+    page, app = open_charters_page(opened), opened.context.opened
+    letters = app.charter_documents.build_requests(page.charter.id)
+    chosen = {
+        recipient.party_id: (recipient.channel,)
+        for recipient in letters.addressees
+        if recipient.exclusion_reason is None
+    }
+    assert page.card.ask.text() == f"Solliciter {len(chosen)}"
+    mailing = app.queue_mailing(letters, chosen, enclosures=(), held_s=600)
+    settle(opened)
+    assert page.card.ask.text() == "Voir l’envoi"
+    app.outbox.mark_sent(mailing)
+    settle(opened)
+    assert page.card.ask.text() == f"Relancer {len(to_ask(page))}"

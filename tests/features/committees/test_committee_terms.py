@@ -1,0 +1,352 @@
+"""Ends of mandates, co-options, the statutes' limits, what the board page warns of, declarations, hours given."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from pathlib import Path
+
+import pytest
+from pypdfium2 import PdfDocument
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import (
+    EndMandate,
+    RecordDeclaration,
+    SaveCommittee,
+    SaveHours,
+    SaveMandate,
+)
+from secretariat.features.committees.rows import CommitteeWarningKind
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+from secretariat.features.committees.service import NotCoOptedError
+from secretariat.features.committees.service.mandate_validation import (
+    CoOptionForbiddenError,
+    InvalidPredecessorError,
+    SeatLimitExceededError,
+)
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.service import EventInUseError
+from tests.helpers.services.committee_terms import company, create_board, person
+from tests.helpers.tables import assert_undoable
+
+TODAY = date(2027, 6, 1)
+ASSEMBLY = date(2027, 6, 17)
+
+
+def add_mandate(
+    app: Application, body_id: int, person_id: int, starts_on: date = date(2025, 6, 18), **more: object
+) -> int:
+    values: dict[str, object] = {"body_id": body_id, "person_id": person_id, "starts_on": starts_on, **more}
+    return app.committees.save_mandate(SaveMandate(**values))  # type: ignore[arg-type]
+
+
+def set_rule(app: Application, name: str, value: object, kind: MeetingKind = MeetingKind.BOARD) -> None:
+    app.association.set_statute(SetStatute(meeting_kind=kind, name=name, value=value, effective_on=date(2000, 1, 1)))
+
+
+def watched(app: Application, on: date = TODAY, assembly_on: date | None = ASSEMBLY) -> set[CommitteeWarningKind]:
+    return {warning.kind for detail in app.committees.committee_details(on, assembly_on) for warning in detail.warnings}
+
+
+def test_the_term_of_the_body_gives_the_end_and_a_co_option_ends_with_the_mandate_it_takes_over(
+    app: Application,
+) -> None:
+    board = create_board(app)
+    first = add_mandate(app, board, person(app, "Ali Zeller"))
+    app.committees.end_mandate(EndMandate(mandate_id=first, ended_on=date(2026, 3, 1), reason="Démission"))
+    add_mandate(app, board, person(app, "Zoé Abel"), date(2026, 4, 2), origin=MandateOrigin.CO_OPTED, replaces_id=first)
+    zoe, ali = app.committees.mandates(board)
+    assert (ali.planned_end_on, ali.end_reason) == (date(2028, 6, 18), "Démission")
+    assert (zoe.planned_end_on, zoe.replaces) == (date(2028, 6, 18), "Ali Zeller")
+
+
+def test_a_seat_by_right_has_no_end_of_its_own(app: Application) -> None:
+    board = create_board(app)
+    add_mandate(app, board, person(app, "Maire"), origin=MandateOrigin.BY_RIGHT)
+    assert app.committees.mandates(board)[0].planned_end_on is None
+    assert CommitteeWarningKind.NO_END not in watched(app)
+
+
+def test_a_predecessor_sat_in_the_same_body(app: Application) -> None:
+    board = create_board(app)
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    other = add_mandate(app, bureau, person(app, "Ali Zeller"))
+    with pytest.raises(InvalidPredecessorError):
+        add_mandate(app, board, person(app, "Zoé Abel"), replaces_id=other)
+
+
+def test_the_statutes_may_forbid_co_options(app: Application) -> None:
+    board = create_board(app)
+    set_rule(app, "co_option_allowed", False)
+    with pytest.raises(CoOptionForbiddenError):
+        add_mandate(app, board, person(app, "Zoé Abel"), origin=MandateOrigin.CO_OPTED)
+
+
+def test_a_co_option_waits_for_the_assembly_until_it_is_ratified(app: Application) -> None:
+    board = create_board(app)
+    mandate = add_mandate(app, board, person(app, "Zoé Abel"), origin=MandateOrigin.CO_OPTED)
+    elected = add_mandate(app, board, person(app, "Ali Zeller"))
+    assert CommitteeWarningKind.TO_RATIFY in watched(app)
+    assert_undoable(app, lambda: app.committees.ratify(mandate, ASSEMBLY))
+    assert CommitteeWarningKind.TO_RATIFY not in watched(app)
+    with pytest.raises(NotCoOptedError):
+        app.committees.ratify(elected, ASSEMBLY)
+
+
+def test_an_organisation_and_a_group_hold_no_more_seats_than_the_statutes_allow(app: Application) -> None:
+    board = create_board(app)
+    group = company(app, "Groupe")
+    first, second = company(app, "Filiale A", group), company(app, "Filiale B", group)
+    add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=first)
+    with pytest.raises(SeatLimitExceededError, match="Filiale A"):
+        add_mandate(app, board, person(app, "Zoé Abel"), organisation_id=first)
+    add_mandate(app, board, person(app, "Luc Petit"), organisation_id=second)
+    assert CommitteeWarningKind.GROUP not in watched(app)
+    set_rule(app, "seats_per_group", 2)
+    with pytest.raises(SeatLimitExceededError, match="Groupe"):
+        add_mandate(app, board, person(app, "Eva Roy"), organisation_id=group)
+    set_rule(app, "seats_per_group", 1)
+    assert CommitteeWarningKind.GROUP in watched(app)
+
+
+def test_a_seat_that_is_free_again_may_be_taken_by_the_same_organisation(app: Application) -> None:
+    board = create_board(app)
+    organisation = company(app, "Filiale A")
+    add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=organisation, ended_on=date(2026, 1, 1))
+    add_mandate(app, board, person(app, "Zoé Abel"), date(2026, 1, 1), organisation_id=organisation)
+
+
+def test_the_board_page_says_what_to_look_at(app: Application) -> None:
+    board = create_board(app)
+    set_rule(app, "max_successive_mandates", 1)
+    ali = person(app, "Ali Zeller")
+    add_mandate(app, board, ali, date(2021, 6, 17), planned_end_on=date(2024, 6, 17))
+    add_mandate(app, board, ali, date(2024, 6, 17), planned_end_on=date(2027, 6, 10))
+    add_mandate(app, board, person(app, "Zoé Abel"), date(2024, 1, 1), planned_end_on=date(2027, 1, 1))
+    by = {
+        warning.kind: warning
+        for detail in app.committees.committee_details(TODAY, ASSEMBLY)
+        for warning in detail.warnings
+    }
+    assert set(by) == {
+        CommitteeWarningKind.BELOW_MINIMUM,
+        CommitteeWarningKind.OVER,
+        CommitteeWarningKind.BEFORE_ASSEMBLY,
+        CommitteeWarningKind.SUCCESSIVE,
+    }
+    assert by[CommitteeWarningKind.BELOW_MINIMUM].values == {"count": 1, "least": 3}
+    assert by[CommitteeWarningKind.SUCCESSIVE].values == {"name": "Ali Zeller", "count": 2, "limit": 1}
+
+
+def test_seats_to_fill_are_those_that_end_and_those_that_are_empty(app: Application) -> None:
+    board = create_board(app)
+    add_mandate(app, board, person(app, "Ali Zeller"), planned_end_on=ASSEMBLY)
+    add_mandate(app, board, person(app, "Zoé Abel"), planned_end_on=date(2029, 6, 17))
+    (detail,) = app.committees.committee_details(TODAY, ASSEMBLY)
+    assert ([mandate.person for mandate in detail.ending], detail.vacancy_count, detail.to_fill_count) == (
+        ["Ali Zeller"],
+        5,
+        6,
+    )
+    (year,) = app.committees.committee_details(TODAY)
+    assert (year.assembly_on, year.has_assembly) == (date(2028, 6, 1), False)
+
+
+def test_the_page_of_a_board_takes_as_many_statements_whatever_its_size(app: Application) -> None:
+    from sqlalchemy import event
+
+    board = create_board(app)
+
+    def counted() -> int:
+        statements: list[str] = []
+
+        def note(*arguments: object) -> None:
+            statements.append(str(arguments[2]))
+
+        with app.store.read() as unit:
+            engine = unit.session.get_bind()
+        event.listen(engine, "before_cursor_execute", note)
+        app.committees.committee_details(TODAY, ASSEMBLY)
+        event.remove(engine, "before_cursor_execute", note)
+        return len(statements)
+
+    for name in ("Ali Zeller", "Zoé Abel"):
+        add_mandate(app, board, person(app, name))
+    few = counted()
+    for name in ("Luc Petit", "Eva Roy", "Max Sow"):
+        add_mandate(app, board, person(app, name), organisation_id=company(app, f"Société de {name}"))
+    assert counted() == few
+
+
+def test_who_presided_in_2018_is_still_known(app: Application) -> None:
+    board = create_board(app)
+    old, new = person(app, "Odile Ray", civility="Mme"), person(app, "Ali Zeller", civility="M.")
+    add_mandate(app, board, old, date(2016, 6, 1), ended_on=date(2020, 6, 1), function=MandateFunction.PRESIDENT)
+    add_mandate(app, board, new, date(2020, 6, 1), function=MandateFunction.PRESIDENT)
+    then = [row for row in app.committees.mandates(board, on=date(2018, 7, 1)) if row.is_sitting]
+    assert [(row.person, row.title) for row in then] == [("Odile Ray", "Présidente")]
+
+
+def officers_of(app: Application) -> int:
+    """Create a board whose president changes on 17 May 2027 and return its id."""
+    board = create_board(app)
+    old = person(app, "Odile Ray", civility="Mme")
+    new = person(
+        app,
+        "Ali Zeller",
+        civility="M.",
+        profession="Ingénieur",
+        nationality="Française",
+        street="3 rue du Port",
+        postcode="63000",
+        city="Clermont-Ferrand",
+    )
+    stays = person(app, "Luc Petit", civility="M.")
+    add_mandate(app, board, old, date(2024, 5, 17), function=MandateFunction.PRESIDENT, ended_on=date(2027, 5, 17))
+    add_mandate(app, board, stays, date(2026, 3, 1), function=MandateFunction.TREASURER)
+    add_mandate(app, board, new, date(2027, 5, 17), function=MandateFunction.PRESIDENT)
+    return board
+
+
+def test_a_change_of_officers_tells_who_left_who_came_and_who_stayed(app: Application) -> None:
+    officers_of(app)
+    change = app.committees.officers_change(date(2027, 5, 16), date(2027, 5, 17))
+    assert [officer.last_name for officer in change.outgoing] == ["Ray"]
+    assert [(officer.last_name, officer.functions) for officer in change.incoming] == [("Zeller", ("Président",))]
+    assert [officer.last_name for officer in change.unchanged] == ["Petit"]
+    assert app.committees.officers_change(date(2027, 5, 17), TODAY).is_empty
+
+
+def test_a_change_is_to_be_declared_within_three_months_and_what_was_declared_is_kept(app: Application) -> None:
+    officers_of(app)
+    first = app.committees.declarations()[0]
+    assert (first.changed_on, first.deadline.target, first.days_left) == (date(2027, 5, 17), date(2027, 8, 17), 77)
+    with pytest.raises(ValidationError):
+        RecordDeclaration(changed_on=date(2027, 5, 17), declared_on=date(2027, 5, 1))
+    command = RecordDeclaration(changed_on=date(2027, 5, 17), declared_on=TODAY, receipt="W632000001")
+    assert_undoable(app, lambda: app.committees.record_declaration(command))
+    ((done),) = app.committees.declarations()
+    assert (done.declared_on, done.receipt, done.is_late) == (TODAY, "W632000001", False)
+
+
+def test_a_person_elected_again_to_the_same_function_is_no_change(app: Application) -> None:
+    board = create_board(app)
+    ali = person(app, "Ali Zeller")
+    add_mandate(app, board, ali, date(2024, 5, 17), planned_end_on=date(2027, 5, 17))
+    add_mandate(app, board, ali, date(2027, 5, 17))
+    assert app.committees.declarations() == ()
+
+
+def test_the_list_for_the_prefecture_holds_every_person_and_what_is_asked(app: Application, tmp_path: Path) -> None:
+    officers_of(app)
+    pages = app.committees.print_officers(tmp_path / "list.pdf", date(2027, 5, 17), invariant=True)
+    document = PdfDocument(tmp_path / "list.pdf")
+    text = " ".join(document[0].get_textpage().get_text_bounded().split())
+    assert pages == 1
+    for phrase in (
+        "M. ZELLER Ali",
+        "Mme RAY Odile",
+        "M. PETIT Luc",
+        "Président",
+        "Ingénieur",
+        "Française",
+        "3 rue du Port, 63000 Clermont-Ferrand",
+        "17 août 2027",
+    ):
+        assert phrase in text, phrase
+
+
+def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Application, tmp_path: Path) -> None:
+    board = create_board(app)
+    first, second = person(app, "Odile Ray", civility="Mme"), person(app, "Ali Zeller", civility="M.")
+    one = add_mandate(
+        app, board, first, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
+    )
+    alone = [
+        warning
+        for warning in app.committees.committee_details(TODAY)[0].warnings
+        if warning.kind is CommitteeWarningKind.SIGNATURE
+    ]
+    assert [(warning.mandate_id, warning.values["name"]) for warning in alone] == [(one, "Odile Ray")]
+    add_mandate(
+        app, board, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
+    )
+    (detail,) = app.committees.committee_details(TODAY)
+    assert [warning for warning in detail.warnings if warning.kind is CommitteeWarningKind.SIGNATURE] == []
+    assert {seat.signature for seat in detail.seats} == {SignaturePower.JOINT}
+    assert [officer.signature for officer in app.committees.officers(TODAY)] == [SignaturePower.JOINT] * 2
+    app.committees.print_officers(tmp_path / "list.pdf", date(2027, 5, 17), invariant=True)
+    text = " ".join(PdfDocument(tmp_path / "list.pdf")[0].get_textpage().get_text_bounded().split())
+    assert text.count("(signature conjointe)") == 2
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    add_mandate(
+        app, bureau, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.SEPARATE
+    )
+    signing = {officer.last_name: officer.signature for officer in app.committees.officers(TODAY)}
+    assert signing == {"Ray": SignaturePower.JOINT, "Zeller": SignaturePower.SEPARATE}
+
+
+def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: Application) -> None:
+    board = create_board(app)
+    ali, member = person(app, "Ali Zeller"), company(app, "Abeille")
+
+    def save(minutes: int, on: date, **more: object) -> int:
+        values: dict[str, object] = {"person_id": ali, "given_on": on, "minutes": minutes, **more}
+        return app.committees.save_hours(SaveHours(**values))  # type: ignore[arg-type]
+
+    first = assert_undoable(app, lambda: save(90, date(2027, 1, 31), body_id=board, organisation_id=member))
+    save(45, date(2027, 12, 31), task=" Mise sous  pli ")
+    save(600, date(2026, 12, 31), task="Autre année")
+    assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
+    assert [(row.minutes, row.body or row.task) for row in app.committees.hours(2027)] == [
+        (45, "Mise sous pli"),
+        (120, "Conseil"),
+    ]
+    assert [(row.name, row.minutes) for row in app.committees.hours_by_member(2027)] == [
+        ("Abeille", 120),
+        ("Ali Zeller", 45),
+    ]
+    assert_undoable(app, lambda: app.committees.remove_hours(first))
+    with pytest.raises(ValidationError) as refused:
+        SaveHours(person_id=None, given_on=None, minutes=0)
+    assert set(refused.value.errors) == {"person_id", "given_on", "minutes", "task"}
+
+
+def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
+    create_board(app)
+    ali = person(app, "Ali Zeller")
+    entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
+    assert_undoable(app, lambda: app.committees.add_hours_in_bulk(entries))
+    assert [(row.name, row.minutes) for row in app.committees.hours_by_member(2027)] == [("Ali Zeller", 90)]
+
+
+def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Application) -> None:
+    board = create_board(app)
+    ali, member = person(app, "Ali Zeller"), company(app, "Abeille")
+    event = app.events.create_event(
+        CreateEvent(
+            title="Salon", starts_on=date(2027, 5, 12), starts=time(9), ends_on=date(2027, 5, 12), ends=time(18)
+        )
+    )
+    for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event})):
+        app.committees.save_hours(
+            SaveHours(person_id=ali, organisation_id=member, given_on=date(2027, 5, 12), minutes=minutes, **given_to)
+        )
+    assert [(row.body, row.event) for row in app.committees.hours(2027)] == [("", "Salon"), ("Conseil", "")]
+    (total,) = app.committees.hours_by_member(2027)
+    assert (total.name, total.minutes) == ("Abeille", 570)
+    assert app.committees.hours_by_member(2026) == ()
+    with pytest.raises(EventInUseError):
+        app.events.delete_event(event)
+
+
+def test_a_body_says_its_fewest_its_term_and_its_lots(app: Application) -> None:
+    create_board(app)
+    (body,) = app.committees.committees()
+    assert (body.min_seats, body.term_months, body.lots) == (3, 36, 3)
+    with pytest.raises(ValidationError) as refused:
+        SaveCommittee(name="A", kind=CommitteeKind.BOARD, seats=3, min_seats=4, term_months=0, lots=1)
+    assert set(refused.value.errors) == {"min_seats", "term_months", "lots"}

@@ -1,0 +1,141 @@
+"""Who sits in which body, with which function, from when to when."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.text_normalization import normalize, sort_name
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.committees.service import CommitteeInUseError, CommitteeNameTakenError, MandateDateOrderError
+from secretariat.features.committees.service.mandate_validation import OverlappingMandateError
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import PartyKind
+from tests.helpers.tables import assert_undoable
+
+START = date(2025, 6, 18)
+
+
+def add_person(app: Application, name: str) -> int:
+    with app.store.write("Person") as unit:
+        return unit.add(
+            Party(kind=PartyKind.PERSON, name=name, sort_key=sort_name(name), folded_name=normalize(name))
+        ).id
+
+
+def add_board(app: Application) -> int:
+    return app.committees.save_committee(
+        SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=16)
+    )
+
+
+def add_mandate(app: Application, body_id: int, person_id: int, **changes: object) -> int:
+    values: dict[str, object] = {"body_id": body_id, "person_id": person_id, "starts_on": START, **changes}
+    return app.committees.save_mandate(SaveMandate(**values))  # type: ignore[arg-type]
+
+
+def test_every_action_on_bodies_and_mandates_is_undoable(app: Application) -> None:
+    person = add_person(app, "Hélène Fournier")
+    board = assert_undoable(app, lambda: add_board(app))
+    assert_undoable(
+        app,
+        lambda: app.committees.save_committee(
+            SaveCommittee(name="CA", kind=CommitteeKind.BOARD, body_id=board, version=1)
+        ),
+    )
+    mandate = assert_undoable(app, lambda: add_mandate(app, board, person, function=MandateFunction.PRESIDENT))
+    assert_undoable(app, lambda: add_mandate(app, board, person, mandate_id=mandate, title="Présidente"))
+    assert_undoable(app, lambda: app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2026, 1, 1))))
+    assert_undoable(app, lambda: app.committees.remove_mandate(mandate))
+    assert_undoable(app, lambda: app.committees.remove_committee(board))
+
+
+def test_a_person_sits_only_once_in_a_body_at_a_date(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    add_mandate(app, board, person, planned_end_on=date(2027, 6, 18))
+    with pytest.raises(OverlappingMandateError, match="Hélène Fournier"):
+        add_mandate(app, board, person, starts_on=date(2026, 6, 1), function=MandateFunction.TREASURER)
+
+
+def test_a_mandate_typed_under_the_wrong_body_goes_to_the_right_one(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    mandate = add_mandate(app, board, person)
+    add_mandate(app, bureau, person, mandate_id=mandate)
+    assert [row.body for row in app.committees.mandates()] == ["Bureau"]
+
+
+def test_a_person_may_be_elected_again_on_the_day_the_mandate_ends(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    add_mandate(app, board, person, planned_end_on=date(2027, 6, 17))
+    add_mandate(app, board, person, starts_on=date(2027, 6, 17))
+    assert [row.starts_on for row in app.committees.mandates(board, on=date(2028, 1, 1)) if row.is_sitting] == [
+        date(2027, 6, 17)
+    ]
+
+
+def test_a_person_may_sit_in_two_bodies(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    add_mandate(app, board, person)
+    add_mandate(app, bureau, person)
+    assert {row.body for row in app.committees.mandates()} == {"Conseil d’administration", "Bureau"}
+
+
+def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(app: Application) -> None:
+    board = add_board(app)
+    add_mandate(app, board, add_person(app, "Ali Zeller"), function=MandateFunction.CO_PRESIDENT, title="Co-président")
+    add_mandate(app, board, add_person(app, "Zoé Abel"), function=MandateFunction.CO_PRESIDENT, title="Co-présidente")
+    add_mandate(app, board, add_person(app, "Luc Petit"))
+    rows = app.committees.mandates(board)
+    assert {(row.person, row.function, row.title) for row in rows[:2]} == {
+        ("Ali Zeller", MandateFunction.CO_PRESIDENT, "Co-président"),
+        ("Zoé Abel", MandateFunction.CO_PRESIDENT, "Co-présidente"),
+    }
+    assert rows[2].function is MandateFunction.MEMBER
+    assert rows[2].title
+
+
+def test_who_no_longer_sits_is_counted_no_more_but_still_listed(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    mandate = add_mandate(app, board, person)
+    assert app.committees.committees()[0].sitting_count == 1
+    app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2027, 5, 1)))
+    assert app.committees.committees()[0].sitting_count == 0
+    assert [row.is_sitting for row in app.committees.mandates(board)] == [False]
+
+
+def test_a_second_body_of_the_same_name_is_refused(app: Application) -> None:
+    add_board(app)
+    with pytest.raises(CommitteeNameTakenError):
+        app.committees.save_committee(SaveCommittee(name="  Conseil  d’administration ", kind=CommitteeKind.BOARD))
+
+
+def test_a_body_with_mandates_is_kept(app: Application) -> None:
+    board = add_board(app)
+    add_mandate(app, board, add_person(app, "Hélène Fournier"))
+    with pytest.raises(CommitteeInUseError):
+        app.committees.remove_committee(board)
+
+
+def test_a_mandate_does_not_end_before_it_starts(app: Application) -> None:
+    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    with pytest.raises(ValidationError) as refused:
+        add_mandate(app, board, person, planned_end_on=date(2020, 1, 1))
+    assert set(refused.value.errors) == {"planned_end_on"}
+    mandate = add_mandate(app, board, person)
+    with pytest.raises(MandateDateOrderError):
+        app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2020, 1, 1)))
+
+
+def test_a_mandate_needs_a_person_and_a_body_needs_a_name() -> None:
+    with pytest.raises(ValidationError) as refused:
+        SaveMandate(body_id=1, person_id=None, starts_on=None)
+    assert set(refused.value.errors) == {"person_id", "starts_on"}
+    with pytest.raises(ValidationError) as refused:
+        SaveCommittee(name=" ", kind=CommitteeKind.CLUB, seats=0)
+    assert set(refused.value.errors) == {"name", "seats"}

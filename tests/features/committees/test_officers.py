@@ -1,0 +1,232 @@
+"""Who chairs and who keeps the minutes, from which minute: a new chair never rewrites who chaired before."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import get_language, set_language
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
+from secretariat.features.meetings.voting.commands import RecordNamedVotes
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import Verdict
+from secretariat.features.meetings.voting.service.vote_times_undo_guard import LaterVoteConflictError
+from tests.helpers.meetings import generate_minutes, vote_all_for
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
+from tests.helpers.tables import assert_undoable
+
+
+@pytest.fixture
+def in_french() -> Iterator[None]:
+    former = get_language()
+    set_language("fr")
+    yield
+    set_language(former)
+
+
+def officers(
+    board: VotingSample, chair: str, chaired_by: str, secretary: str = "", tellers: str = "", at: datetime | None = None
+) -> None:
+    """Say who chairs from now on, or from a minute."""
+    board.app.live_meeting.change_officers(
+        OpenLiveMeeting(
+            meeting_id=board.meeting,
+            chair_id=board.people[chair] if chair else None,
+            chaired_by=chaired_by,
+            secretary=secretary,
+            tellers=tellers,
+            at=at,
+        )
+    )
+
+
+def chairs(board: VotingSample, *hours: datetime) -> list[str]:
+    """Return the chair's first name at each of the given times."""
+    names = {person: name for name, person in board.people.items()}
+    with board.app.store.read() as unit:
+        chair_ids = [live_meeting_queries.find_chair_at(unit.session, board.meeting, hour) for hour in hours]
+    return [names[chair_id] for chair_id in chair_ids if chair_id is not None]
+
+
+def tie(board: VotingSample, clock: FixedClock, hour: datetime, title: str) -> int:
+    """Hold a tied vote decided by the chair's casting vote; return the resolution's id."""
+    resolution = add_resolution(board.app, board.meeting, title)
+    clock.instant = hour
+    board.app.voting.open_vote(resolution)
+    there = board.app.live_meeting.snapshot(board.meeting).votes
+    board.vote(there // 2, there // 2, there % 2, resolution=resolution)
+    board.app.voting.proclaim(resolution, casting=BallotChoice.FOR)
+    return resolution
+
+
+def handed_over(app: Application, clock: FixedClock) -> VotingSample:
+    """Alix chairs and breaks a tie at 15 h 10; she leaves at 15 h 20, and Basile breaks another at 15 h 30."""
+    board = board_in_session(app, clock, casting_vote=True)
+    tie(board, clock, at(15, 10), "Comptes")
+    clock.instant = at(15, 20)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Alix"]))
+    officers(board, "Basile", "Basile Cordier", "Inès Carlier")
+    tie(board, clock, at(15, 30), "Travaux")
+    return board
+
+
+def test_a_new_chair_takes_over_at_that_minute(app: Application, clock: FixedClock) -> None:
+    board = handed_over(app, clock)
+    assert chairs(board, at(15, 0), at(15, 10), at(15, 19), at(15, 20), at(15, 30)) == [
+        "Alix",
+        "Alix",
+        "Alix",
+        "Basile",
+        "Basile",
+    ]
+    detail = app.live_meeting.detail(board.meeting)
+    assert (detail.chaired_by, detail.secretary) == ("Basile Cordier", "Inès Carlier")
+    assert detail.officers_at(at(15, 10)).chaired_by == "Alix Renard"
+
+
+@pytest.mark.usefixtures("in_french")
+def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: FixedClock) -> None:
+    board = handed_over(app, clock)
+    clock.instant = at(15, 40)
+    officers(board, "Basile", "Basile Cordier", "Hugo Delmas")
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(board.meeting)
+    text = generate_minutes(app, board.meeting).replace("\u00a0", " ").replace("\u202f", " ")
+    assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
+    first, second = text.partition("Comptes")[2].split("Travaux")
+    assert "la voix prépondérante de la présidente de séance l’emporte" in first
+    assert (
+        first.index("la voix prépondérante")
+        < first.index("Mme Alix Renard quitte la séance à 15 h 20")
+        < first.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
+    )
+    assert "la voix prépondérante du président de séance l’emporte" in second
+    closing = text.partition("## Clôture")[2]
+    assert "À 15 h 40, M. Hugo Delmas prend le secrétariat de la séance." in closing
+    assert "signé par le président de séance et le secrétaire." in closing
+    signing = app.minutes.facts(board.meeting)
+    assert [officer.text if officer else "" for officer in (signing.signing_chair, signing.signing_secretary)] == [
+        "M.\u00a0Basile Cordier",
+        "M.\u00a0Hugo Delmas",
+    ]
+
+
+def test_the_casting_vote_is_that_of_who_chairs_at_that_minute(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock, casting_vote=True)
+    others = [person for name, person in board.people.items() if name not in ("Alix", "Basile", "Quentin")]
+    choices = dict.fromkeys(others[:7], BallotChoice.FOR) | dict.fromkeys(others[7:], BallotChoice.AGAINST)
+    choices |= {board.people["Alix"]: BallotChoice.FOR, board.people["Basile"]: BallotChoice.AGAINST}
+    choices[board.people["Quentin"]] = BallotChoice.ABSTENTION
+    verdicts = []
+    for hour, title in ((at(15, 10), "Comptes"), (at(15, 30), "Travaux")):
+        resolution = add_resolution(app, board.meeting, title)
+        app.voting.set_method(resolution, VoteProcedure.ROLL_CALL)
+        clock.instant = hour
+        app.voting.open_vote(resolution)
+        app.voting.record_named_votes(RecordNamedVotes(resolution_id=resolution, choices=choices))
+        verdicts.append(app.voting.proclaim(resolution).verdict)
+        clock.instant = at(15, 20)
+        if title == "Comptes":
+            officers(board, "Basile", "Basile Cordier")
+    assert verdicts == [Verdict.CASTING_FOR, Verdict.CASTING_AGAINST]
+    clock.instant = at(15, 40)
+    first = app.voting.resolutions(board.meeting)[1]
+    decided = app.voting.vote_detail(first.id).decision
+    assert decided is not None
+    assert decided.verdict is Verdict.CASTING_FOR
+
+
+def test_a_name_typed_wrong_is_corrected_before_the_first_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 3)
+    assert_undoable(app, lambda: officers(board, "Basile", "Basile Cordier", "Inès Carleir"))
+    officers(board, "Basile", "Basile Cordier", "Inès Carlier", "Hugo Delmas")
+    detail = app.live_meeting.detail(board.meeting)
+    assert [(officer.chaired_by, officer.secretary) for officer in detail.officers] == [
+        ("Basile Cordier", "Inès Carlier")
+    ]
+    assert detail.tellers == "Hugo Delmas"
+
+
+def test_who_takes_over_from_a_chair_who_left_is_no_correction(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 20)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Alix"]))
+    officers(board, "Basile", "Basile Cordier")
+    assert chairs(board, at(15, 10), at(15, 20)) == ["Alix", "Basile"]
+
+
+def test_one_who_takes_over_is_corrected_until_the_next_vote(app: Application, clock: FixedClock) -> None:
+    board = handed_over(app, clock)
+    clock.instant = at(15, 40)
+    officers(board, "Clémence", "Clémence Vasseur")
+    clock.instant = at(15, 41)
+    officers(board, "Damien", "Damien Loisel")
+    assert chairs(board, at(15, 10), at(15, 30), at(15, 40)) == ["Alix", "Basile", "Damien"]
+    assert len(app.live_meeting.detail(board.meeting).officers) == 3
+
+
+def test_the_same_person_spelt_otherwise_or_named_at_last_takes_nothing_over(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    tie_free = add_resolution(app, board.meeting, "Comptes")
+    app.voting.open_vote(tie_free)
+    vote_all_for(app, tie_free)
+    app.voting.proclaim(tie_free)
+    clock.instant = at(15, 40)
+    officers(board, "Alix", "Mme Renard", "Ines Carlier")
+    officers(board, "Alix", "Mme Renard", "Inès Carlier")
+    officers(board, "", "", "")
+    detail = app.live_meeting.detail(board.meeting)
+    assert [(officer.chaired_by, officer.secretary) for officer in detail.officers] == [("Mme Renard", "Inès Carlier")]
+    assert detail.chair_id == board.people["Alix"]
+
+
+def test_a_new_chair_is_undone_and_made_again_but_not_behind_a_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock, casting_vote=True)
+    clock.instant = at(15, 5)
+    officers(board, "Clémence", "Clémence Vasseur")
+    corrected = app.history(limit=1)[0].id
+    tie(board, clock, at(15, 10), "Comptes")
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(corrected)
+    clock.instant = at(15, 20)
+    assert_undoable(app, lambda: officers(board, "Basile", "Basile Cordier"))
+    app.undo()
+    officers(board, "Basile", "Basile Cordier")
+    taken = app.history(limit=1)[0].id
+    tie(board, clock, at(15, 30), "Travaux")
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(taken)
+    assert chairs(board, at(15, 10), at(15, 30)) == ["Clémence", "Basile"]
+
+
+def test_nobody_takes_over_before_a_vote_that_was_decided_nor_before_who_took_over(
+    app: Application, clock: FixedClock
+) -> None:
+    board = handed_over(app, clock)
+    clock.instant = at(16, 0)
+    with pytest.raises(InvalidMeetingTimeError, match="15"):
+        officers(board, "Clémence", "Clémence Vasseur", at=at(15, 15))
+    with pytest.raises(VoteDecidedError):
+        officers(board, "Clémence", "Clémence Vasseur", at=at(15, 25))
+    officers(board, "Clémence", "Clémence Vasseur", at=at(15, 50))
+    assert chairs(board, at(15, 49), at(15, 50)) == ["Basile", "Clémence"]
+
+
+def test_before_the_opening_officers_are_simply_changed(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    app.undo()
+    officers(board, "Basile", "Basile Cordier")
+    officers(board, "", "")
+    assert [(officer.chair_id, officer.chaired_by) for officer in app.live_meeting.detail(board.meeting).officers] == [
+        (None, "")
+    ]

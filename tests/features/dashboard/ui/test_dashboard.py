@@ -1,0 +1,388 @@
+"""What is to be done today, from facts alone."""
+
+from __future__ import annotations
+
+from dataclasses import fields, replace
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from types import SimpleNamespace
+from typing import Any, cast
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.core.i18n import set_language
+from secretariat.core.routes import (
+    EventRoute,
+    LiveMeetingRoute,
+    MeetingRoute,
+    MeetingStep,
+    NewsletterRoute,
+    SendDuesCallRoute,
+    SendFormalNoticeRoute,
+    SendRemindersRoute,
+)
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind, compute_membership_period
+from secretariat.features.dashboard.todos import DashboardContext, MemberFigures, TodoOwner, Urgency
+from secretariat.features.dashboard.todos.key_figures import compute_event_figures, compute_member_figures
+from secretariat.features.dashboard.todos.todo_list import build_todo_list
+from secretariat.features.dashboard.todos.upcoming_dates import list_upcoming_dates
+from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
+from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
+from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
+from secretariat.features.events.rows import RegistrationCounts
+from secretariat.features.events.rules import EventMode, EventStatus
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
+from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
+from secretariat.features.members.rules import State
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.newsletter.rows import IssueDetail
+from secretariat.features.newsletter.rules import IssueState
+
+TODAY = date(2027, 6, 1)
+NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
+BLANK = DashboardContext(
+    now=NOON,
+    period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
+    members=MemberFigures(count=10),
+    recipient_counts={},
+)
+
+
+@pytest.fixture(autouse=True)
+def _french() -> None:
+    set_language("fr")
+
+
+def _meeting(day: date, **changes: Any) -> MeetingRow:
+    values: dict[str, Any] = {
+        "id": 1,
+        "version": 1,
+        "reference": "AGO-2027-01",
+        "kind": MeetingKind.ORDINARY,
+        "title": "Assemblée",
+        "held_on": day,
+        "starts": time(18, 30),
+        "ends": None,
+        "place": "",
+        "has_video": False,
+        "body_id": 1,
+        "body": "",
+        "state": MeetingState.DRAFT,
+        "minutes_state": MinutesState.NONE,
+        "agenda_count": 1,
+        "is_past": day < TODAY,
+        "search_key": "",
+    }
+    missing = {field.name: None for field in fields(MeetingRow)}
+    return MeetingRow(**{**missing, **values, **changes})
+
+
+def _draft(days_left: int) -> MeetingDetail:
+    limit = ConvocationDeadline(
+        last_on=TODAY + timedelta(days=days_left),
+        raw_on=TODAY,
+        days_left=days_left,
+        notice_days=15,
+        notice_given=15,
+        is_clear=True,
+        article="art. 11",
+    )
+    detail = SimpleNamespace(id=1, title="AG du 17 juin", held_on=TODAY + timedelta(days=70), sending=limit)
+    return cast(MeetingDetail, detail)
+
+
+def _campaign(**changes: Any) -> CampaignDetail:
+    campaign = SimpleNamespace(year=2027, label="Cotisations 2027", is_open=True, id=1, sent_on=TODAY, due_on=TODAY)
+    nothing = DuesTotal()
+    values: dict[str, Any] = {
+        "campaign": campaign,
+        "campaigns": (campaign,),
+        "rows": (),
+        "uncalled_count": 0,
+        "has_scale": True,
+        "figures": CampaignFigures(called=nothing, collected=nothing, to_come=nothing, late=nothing, partly_count=0),
+        "has_members": True,
+        "currency": "EUR",
+        "on": TODAY,
+    }
+    return CampaignDetail(**{**values, **changes})
+
+
+def _event(on: date, **changes: Any) -> Any:
+    start = datetime(on.year, on.month, on.day, 8, 30, tzinfo=NOON.tzinfo)
+    values = {
+        "id": 7,
+        "title": "Petit déjeuner",
+        "starts_at": start,
+        "ends_at": start,
+        "starts_on": on,
+        "ends_on": on,
+        "status": EventStatus.OPEN,
+        "mode": EventMode.ON_SITE,
+        "place": "Salle Lavande",
+        "counts": RegistrationCounts(expected=60),
+    }
+    return SimpleNamespace(**{**values, **changes})
+
+
+def test_nothing_to_do_gives_no_line() -> None:
+    assert build_todo_list(BLANK) == ()
+
+
+@pytest.mark.parametrize(
+    ("days", "urgency", "when"),
+    [
+        (0, Urgency.URGENT, "dernier jour"),
+        (-3, Urgency.URGENT, "trop tard"),
+        (2, Urgency.URGENT, "jusqu’au 3\u00a0juin"),
+        (6, Urgency.TODAY, "jusqu’au 7\u00a0juin"),
+        (30, Urgency.WEEK, "jusqu’au 1er\u00a0juil."),
+    ],
+)
+def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: Urgency, when: str) -> None:
+    (line,) = build_todo_list(replace(BLANK, drafts=(_draft(days),), recipient_counts={1: 178}))
+    assert line.urgency is urgency
+    assert line.when.startswith(when)
+    assert "178 membres à convoquer" in line.detail
+    assert "15 jours francs" in line.detail
+    assert line.route == MeetingRoute(1, MeetingStep.CONVENE)
+
+
+def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:
+    """MEETINGS-18: on the day the first page did not offer it."""
+    day = (_meeting(TODAY, state=MeetingState.CONVENED), _meeting(TODAY, id=2, state=MeetingState.CLOSED))
+    lines = build_todo_list(replace(BLANK, meetings=day))
+    (line,) = [line for line in lines if isinstance(line.route, LiveMeetingRoute)]
+    assert (line.route, line.when) == (LiveMeetingRoute(1), "18\u00a0h\u00a030")
+
+
+def test_dues_that_were_called_are_on_the_first_page_until_their_calls_are_written() -> None:
+    detail = _campaign()
+    cast(Any, detail.campaign).sent_on = None
+    (line,) = build_todo_list(replace(BLANK, campaign=detail))
+    assert line.route == SendDuesCallRoute(2027)
+    written = SimpleNamespace(kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0)
+    assert build_todo_list(replace(BLANK, campaign=detail, mailings=cast(Any, (written,)))) == ()
+
+
+def test_convocations_far_ahead_are_not_listed() -> None:
+    assert build_todo_list(replace(BLANK, drafts=(_draft(61),))) == ()
+
+
+def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
+    due = SimpleNamespace(label=str(year), overdue=Decimal(amount))
+    row = DebtRow(
+        id=1,
+        number="",
+        name="",
+        sort_key="",
+        search_key="",
+        person="",
+        email="",
+        dues=cast(Any, (due,)),
+        held=None,
+        owed=due.overdue,
+        late=due.overdue,
+        since=TODAY - timedelta(days=days),
+        level=ReminderLevel.FIRST,
+        reminded=(),
+    )
+    return replace(row, **changes)
+
+
+def _owing(*rows: DebtRow) -> DashboardContext:
+    return replace(BLANK, debts=DebtsDetail(rows=rows, label="2027", currency="EUR", on=TODAY))
+
+
+def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
+    """DUES-03: who owes what, every year together; those of before stay when another year is called."""
+    (line,) = build_todo_list(_owing(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6))
+    assert line.urgency is Urgency.URGENT
+    assert line.owner is TodoOwner.TREASURER
+    assert line.title == "14 adhérents en retard à relancer"
+    assert "7\u202f800,00\u00a0€" in line.detail
+    assert "2025, 2026" in line.detail
+    assert line.when == "depuis le 27\u00a0avr.\u00a026", "the first of them"
+
+
+def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
+    reminded = _debt(2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1))
+    (line,) = build_todo_list(_owing(*[reminded] * 8))
+    assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard, pas de relance aujourd’hui")
+    assert "Prochaine relance à partir du 1er" in line.detail
+    (line,) = build_todo_list(_owing(*[reminded] * 7, _debt(2027, 600, 30)))
+    assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")
+    assert line.detail.startswith("600,00")
+
+
+def test_formal_notices_have_their_own_line() -> None:
+    lines = build_todo_list(_owing(_debt(2027, 600, 30), *[_debt(2026, 600, 400, level=ReminderLevel.NOTICE)] * 2))
+    assert [(line.title[0], line.route) for line in lines] == [
+        ("1", SendRemindersRoute()),
+        ("2", SendFormalNoticeRoute()),
+    ]
+
+
+def test_a_year_without_campaign_asks_for_the_call() -> None:
+    (line,) = build_todo_list(replace(BLANK, campaign=_campaign(campaign=None, campaigns=())))
+    assert line.title == "Appeler les cotisations 2027"
+
+
+def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
+    late = replace(BLANK, now=NOON.replace(month=12), campaign=_campaign())
+    assert [line.key for line in build_todo_list(late)] == ["call-next"]
+
+
+@pytest.mark.parametrize(
+    ("state", "expected"),
+    [
+        (MinutesState.NONE, "Rédiger"),
+        (MinutesState.DRAFT, "Terminer"),
+    ],
+)
+def test_minutes_say_their_next_step(state: MinutesState, expected: str) -> None:
+    meeting = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)
+    (line,) = build_todo_list(replace(BLANK, meetings=(meeting,)))
+    assert line.title.startswith(expected)
+    assert line.urgency is Urgency.TODAY
+
+
+def test_sealed_minutes_and_cancelled_meetings_ask_for_nothing() -> None:
+    done = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=MinutesState.SEALED)
+    gone = _meeting(date(2027, 5, 11), state=MeetingState.CANCELLED)
+    assert build_todo_list(replace(BLANK, meetings=(done, gone))) == ()
+
+
+def test_an_event_of_today_is_checked_in_and_one_of_this_week_prepared() -> None:
+    events = (_event(TODAY), _event(TODAY + timedelta(days=2), id=8), _event(TODAY + timedelta(days=30), id=9))
+    lines = build_todo_list(replace(BLANK, events=events))
+    assert [(line.urgency, line.route) for line in lines] == [
+        (Urgency.TODAY, EventRoute(7)),
+        (Urgency.WEEK, EventRoute(8)),
+    ]
+    assert lines[0].when == "8\u00a0h\u00a030"
+    assert lines[1].when == "jeu.\u00a03"
+
+
+def test_a_cancelled_event_is_not_listed() -> None:
+    assert build_todo_list(replace(BLANK, events=(_event(TODAY, status=EventStatus.CANCELLED),))) == ()
+
+
+def test_no_copy_elsewhere_for_fourteen_days_is_reminded() -> None:
+    old, recent = TODAY - timedelta(days=21), TODAY - timedelta(days=13)
+    (line,) = build_todo_list(replace(BLANK, copied_on=old))
+    assert "21 jours" in line.detail
+    assert build_todo_list(replace(BLANK, copied_on=recent, first_used_on=old)) == ()
+    assert [line.key for line in build_todo_list(replace(BLANK, first_used_on=old))] == ["copy"]
+    assert build_todo_list(replace(BLANK, copied_on=old, is_file=False)) == ()
+
+
+def test_an_empty_association_is_told_to_take_its_file_over() -> None:
+    (line,) = build_todo_list(replace(BLANK, members=MemberFigures()))
+    assert line.key == "import"
+
+
+def test_urgent_lines_come_first() -> None:
+    facts = replace(
+        BLANK,
+        drafts=(_draft(0),),
+        events=(_event(TODAY),),
+        members=MemberFigures(count=3, candidates=("Bocage",), unreachable_count=2),
+    )
+    assert [line.urgency for line in build_todo_list(facts)] == [
+        Urgency.URGENT,
+        Urgency.TODAY,
+        Urgency.WEEK,
+        Urgency.WEEK,
+    ]
+
+
+def test_the_trend_ends_with_the_members_of_today() -> None:
+    def row(joined: date | None, left: date | None = None, state: State = State.ACTIVE, **more: Any) -> Any:
+        values = {
+            "joined_on": joined,
+            "left_on": left,
+            "state": state,
+            "name": "A",
+            "email": "a@b.fr",
+            "postcode": "",
+            "city": "",
+        }
+        return SimpleNamespace(**{**values, **more})
+
+    figures = compute_member_figures(
+        [
+            row(None),
+            row(date(2020, 1, 1)),
+            row(date(2027, 3, 2)),
+            row(date(2019, 1, 1), date(2027, 2, 1), State.RESIGNED),
+            row(None, state=State.CANDIDATE, name="Bocage"),
+            row(date(2020, 1, 1), email=""),
+        ],
+        TODAY,
+        MembershipHistoryCoverage(date(2020, 1, 1)),
+    )
+    assert figures.count == 4
+    assert (figures.joined_count, figures.left_count, figures.unreachable_count) == (1, 1, 1)
+    assert figures.candidates == ("Bocage",)
+    assert len(figures.trend) == 12
+    assert figures.trend[0] == 4  # with the one who left, without the one who joined
+    assert figures.trend[-1] == 4
+    assert min(figures.trend) == 3
+
+
+def test_events_count_by_month_without_the_cancelled_ones() -> None:
+    held = _event(date(2027, 1, 5), status=EventStatus.HELD, counts=RegistrationCounts(present=12))
+    coming = _event(date(2027, 9, 5))
+    gone = _event(date(2027, 9, 6), status=EventStatus.CANCELLED)
+    other = _event(date(2026, 9, 6), status=EventStatus.HELD)
+    figures = compute_event_figures([held, coming, gone, other], TODAY)
+    assert (figures.total, figures.held, figures.attendance_count) == (2, 1, 12)
+    assert figures.months[0] == figures.months[8] == 1
+    assert sum(figures.months) == 2
+
+
+def test_the_next_dates_of_one_day_stand_by_their_hour() -> None:
+    """WINDOW-14: the assembly of 18 h 30 stood before the breakfast of 8 h 30."""
+    day = TODAY + timedelta(days=5)
+    dates = list_upcoming_dates(replace(BLANK, meetings=(_meeting(day),), events=(_event(day),)))
+    assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute]
+
+
+def test_the_next_dates_mix_meetings_and_events_in_order() -> None:
+    facts = replace(
+        BLANK,
+        meetings=(_meeting(TODAY + timedelta(days=5), agenda_count=0),),
+        events=(_event(TODAY + timedelta(days=9)), _event(TODAY + timedelta(days=2))),
+    )
+    dates = list_upcoming_dates(facts)
+    assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute, EventRoute]
+    assert "ordre du jour à compléter" in dates[1].detail
+
+
+def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_not() -> None:
+    """M4: the window was closed while they left, or nobody typed the password again."""
+
+    def lines(minutes: int) -> list[str]:
+        waiting = {MessageState.WAITING: 48}
+        mailing = SimpleNamespace(
+            title="Convocation",
+            is_paused=False,
+            created_at=NOON - timedelta(minutes=minutes),
+            count=lambda states: sum(waiting.get(state, 0) for state in states),
+        )
+        return [
+            f"{line.urgency} {line.title}" for line in build_todo_list(replace(BLANK, mailings=cast(Any, (mailing,))))
+        ]
+
+    assert lines(2) == []
+    assert lines(20) == ["urgent 48 e-mails ne sont pas encore partis"]
+
+
+def test_the_letter_of_the_week_is_to_be_read_again_before_it_leaves() -> None:
+    letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
+    (line,) = build_todo_list(replace(BLANK, letter=letter))
+    assert (line.title, line.detail, line.verb) == ("La lettre est prête", "171 lecteurs", "Relire")
+    assert line.route == NewsletterRoute()

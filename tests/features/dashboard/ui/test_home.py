@@ -1,0 +1,351 @@
+"""The first page, the search everywhere, the assistant and the help, in the real window."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PySide6.QtCore import QCoreApplication
+from PySide6.QtGui import QGuiApplication
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.core.routes import (
+    ApplicantsRoute,
+    BackupsRoute,
+    LateDuesRoute,
+    MeetingRoute,
+    MeetingStep,
+    Route,
+    UnreachableMembersRoute,
+)
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import Territory
+from secretariat.features.dashboard.todos import TodoItem, Urgency
+from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.features.dashboard.ui.todo_card import TodoRow
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.new_association_wizard import NewAssociationWizard, ask_new_association
+from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
+from secretariat.ui.shell.settings.backups import BackupsSection
+from secretariat.ui.shell.settings.dialog import SettingsDialog
+from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle, until
+
+
+def _home(window: MainWindow) -> HomePage:
+    page = window.page("home")
+    assert isinstance(page, HomePage)
+    return page
+
+
+def test_the_page_greets_and_counts(opened: MainWindow) -> None:
+    page = _home(opened)
+    assert page.header.title.text() == "Bonjour Camille"
+    assert page.figures.members.figure.text() == "40"
+    assert page.today.visible_items()
+
+
+def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Path) -> None:
+    file = home / "chorale.secretariat"
+    app = bootstrap.new_association(file, Settings())
+    app.association.create_association(CreateAssociation(name="Chorale"))
+    category = app.members.save_category(SaveCategory(name="Choristes"))
+    app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category, joined_on=None)])
+    app.store.close()
+    window.open_target(str(file))
+    settle(window)
+    figures = _home(window).figures
+    assert figures.members.figure.text() == "1"
+    spoken = f"{figures.members.accessibleName()} {figures.trend.accessibleName()}"
+    assert [claim for claim in ("depuis janvier", "mois") if claim in spoken] == []
+    assert_accessible(figures)
+
+
+def test_the_cards_are_whole_from_the_first_paint(
+    window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """They were cut through the middle of their words until something else was shown."""
+    show, lacking = HomePage._show, []
+
+    def shown(page: HomePage, data: Any) -> None:
+        show(page, data)
+        content = page._scroller.widget()
+        assert content is not None
+        lacking.append(content.minimumSizeHint().height() - content.height())
+
+    monkeypatch.setattr(HomePage, "_show", shown)
+    window.resize(1366, 600)
+    file = home / "demo.secretariat"
+    shutil.copy(demonstration, file)
+    window.open_target(str(file))
+    settle(window)
+    assert lacking[0] <= 0
+
+
+def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened: MainWindow, qtbot: QtBot) -> None:
+    app = opened.context.app
+    assert app is not None
+    meeting_id = app.meetings.find(app.next_assembly_reference())
+    before = app.proxies.detail(meeting_id)
+    givers = {row.giver_id for row in before.rows}
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
+    free = [voter_id for voter_id in voters if voter_id not in givers | {row.holder_id for row in before.rows}]
+    app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=free[0], holder_id=free[1]))
+    count = app.proxies.detail(meeting_id).counting
+    assert count == before.counting + 1
+    figures = _home(opened).figures
+    until(opened, lambda: f"{count} pouvoirs" in figures.quorum_legend.accessibleName(), qtbot)
+    assert figures.assembly.sentence.text().startswith(f"{count} voix annoncées")
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
+    quorum = app.live_meeting.snapshot(meeting_id).quorum
+    assert (quorum.room, quorum.represented) == (1, 1)
+    until(opened, lambda: "1 présent" in figures.quorum_legend.accessibleName(), qtbot)
+    assert figures.assembly.sentence.text() == f"Quorum\u00a0: {quorum.counted} comptés, {quorum.threshold} requis"
+
+
+def test_only_the_most_urgent_line_has_a_primary_button(opened: MainWindow) -> None:
+    kinds = [
+        row.action_button.property("kind") for row in _home(opened).today.findChildren(TodoRow) if not row.isHidden()
+    ]
+    assert kinds[0] == "primary"
+    assert set(kinds[1:]) <= {"secondary"}
+
+
+def test_a_change_is_listed_and_undone_from_the_page(opened: MainWindow, qtbot: QtBot) -> None:
+    app = opened.context.app
+    assert app is not None
+    app.members.save_college(SaveCollege(name="Nouveau collège"))
+    page = _home(opened)
+    until(opened, lambda: "Nouveau collège" in _page_text(page), qtbot)
+    entry = app.history(limit=1)[0]
+    page.changes.undo_requested.emit(entry.id)
+    settle(opened)
+    assert "Nouveau collège" not in [college.name for college in app.members.colleges()]
+
+
+def _page_text(page: HomePage) -> str:
+    from PySide6.QtWidgets import QWidget
+
+    return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
+
+
+def test_the_treasurers_desk_shows_only_its_lines(opened: MainWindow) -> None:
+    page = _home(opened)
+    page.today.owner_filter.choose("treasurer")
+    assert all(line.owner.value == "treasurer" for line in page.today.visible_items())
+
+
+def _fill(dialog: NewAssociationWizard, file: Path) -> None:
+    dialog.identity.set_values(
+        {"name": "Les Amis du Marais", "short_name": "AM", "postcode": "79000", "city": "Niort", "actor": "Léa Ursin"}
+    )
+    dialog.go_next()
+    dialog.year.amount.setText("50")
+    dialog.year.restore_draft({"colleges": ["Usagers"]})
+    dialog.go_next()
+    dialog.file_step.path.setText(str(file))
+
+
+@pytest.mark.smoke
+def test_the_assistant_founds_an_association(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    file = home / "marais.secretariat"
+
+    def answer(dialog: NewAssociationWizard) -> ModalDialog.DialogCode:
+        _fill(dialog, file)
+        dialog.go_next()
+        assert dialog.result() == ModalDialog.DialogCode.Accepted
+        return ModalDialog.DialogCode.Accepted
+
+    monkeypatch.setattr(NewAssociationWizard, "exec", answer)
+    window.create_association()
+    settle(window)
+    app = window.context.app
+    assert app is not None
+    assert app.association.detail().name == "Les Amis du Marais"
+    assert app.association.statute_rows() == (), "no rule is recorded that nobody said"
+    (asked,) = window.findChildren(StatutesDialog)
+    assert asked.isVisible()
+    assert asked.is_asking
+    asked.request_close()
+    assert [category.name for category in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
+    assert [college.name for college in app.members.colleges()] == ["Usagers"]
+    assert app.dues.scale_detail().scales
+    assert app.store.actor == "Léa Ursin"
+    assert file.exists()
+    assert window.settings.actor == "Léa Ursin"
+
+
+def test_a_step_is_left_only_when_it_is_right(window: MainWindow) -> None:
+    dialog = NewAssociationWizard(window, window.context)
+    dialog.go_next()
+    assert dialog.stack.currentIndex() == 0
+    assert "name" in dialog.identity.invalid_keys()
+    dialog.identity.set_values({"name": "Les Amis", "rna": "W12"})
+    dialog.go_next()
+    assert dialog.identity.invalid_keys() == ("rna",)
+    dialog.deleteLater()
+
+
+def test_a_caledonian_postcode_brings_its_territory_and_money(window: MainWindow, qtbot: QtBot) -> None:
+    dialog = NewAssociationWizard(window, window.context)
+    identity = dialog.identity
+    postcode = identity.fields["postcode"].control
+    qtbot.keyClicks(postcode, "98800")
+    assert (identity.territory.value(), identity.currency.value()) == (Territory.CALEDONIE, "XPF")
+    assert dialog.year.amount._currency.code == "XPF"
+    postcode.clear()
+    qtbot.keyClicks(postcode, "16000")
+    assert (identity.territory.value(), identity.currency.value()) == (Territory.METROPOLE, "EUR")
+    identity.territory.activated.emit(0)  # chosen by hand: the postcode no longer tells
+    postcode.clear()
+    qtbot.keyClicks(postcode, "98800")
+    assert identity.territory.value() is Territory.METROPOLE
+    dialog.deleteLater()
+
+
+def test_giving_up_the_assistant_creates_nothing(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(NewAssociationWizard, "exec", lambda _dialog: ModalDialog.DialogCode.Rejected)
+    assert ask_new_association(window, window.context) is None
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/home/lea/OneDrive/asso.secretariat",
+        "/home/lea/OneDrive - Mairie/a.secretariat",
+        "/home/lea/Dropbox/a.s",
+        "//serveur/partage/a.secretariat",
+    ],
+)
+def test_risky_folders_are_warned_about(path: str) -> None:
+    assert format_new_file_warning(Path(path))
+
+
+def test_a_folder_of_this_computer_is_fine() -> None:
+    assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
+
+
+@pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
+@pytest.mark.parametrize("step", range(3))
+def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tuple[int, int]) -> None:
+    window.resize(*size)
+    dialog = NewAssociationWizard(window, window.context)
+    dialog.open()
+    dialog.file_step.suggest_path("marais")
+    dialog._show_step(step)
+    QCoreApplication.processEvents()
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog)
+    dialog.close()
+
+
+@pytest.mark.parametrize("code", ["fr", "en"])
+@pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
+def test_every_screen_has_its_page_of_help_in_both_languages(page: str, code: str) -> None:
+    text = read_help_page(page, code)
+    assert text.startswith("# ")
+    assert len(text) > 200
+    linked = [part.split(")")[0] for part in text.split("](")[1:]]
+    assert {link.removesuffix(".md") for link in linked} <= {key for key, _title, _icon in PAGES}
+
+
+@pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
+def test_french_help_has_french_spaces(page: str) -> None:
+    text = read_help_page(page, "fr")
+    wrong = [text[max(0, at - 20) : at + 2] for at, sign in enumerate(text) if sign in ";!?»" and text[at - 1] == " "]
+    wrong += [text[at - 20 : at + 2] for at in range(1, len(text) - 1) if text[at - 1 : at + 2] == " : "]
+    assert wrong == []
+
+
+def test_no_page_is_without_its_help() -> None:
+    assert {tab.key for tab in (*TABS, *PAGES_WITHOUT_TAB)} <= {key for key, _title, _icon in PAGES}
+
+
+def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
+    opened.menus.actions["show_help"].trigger()
+    QCoreApplication.processEvents()
+    dialog = opened.findChild(HelpDialog)
+    assert dialog is not None
+    assert "Accueil" in dialog.reader.toPlainText()
+    dialog.select_page("members")
+    assert "Adhérents" in dialog.reader.toPlainText()
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog)
+    dialog.close()
+
+
+def test_about_names_what_is_shipped_and_can_be_copied(window: MainWindow) -> None:
+    window.menus.actions["show_about"].trigger()
+    QCoreApplication.processEvents()
+    dialog = window.findChild(AboutDialog)
+    assert dialog is not None
+    dialog.copy_details()
+    copied = QGuiApplication.clipboard().text()
+    for name in ("Inter", "Open Font License", "Licence Ouverte", "PySide6", "LGPL", "SQLAlchemy", "reportlab"):
+        assert name in copied
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog)
+    dialog.close()
+
+
+@pytest.mark.parametrize("route", [LateDuesRoute(), ApplicantsRoute(), UnreachableMembersRoute()])
+def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> None:
+    line = TodoItem(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", route=route)
+    page = _home(opened)
+    page.today.chosen.emit(line)
+    settle(opened)
+    arrived: Any = opened.page(get_page_spec_for_route(route).key)
+    assert opened.current_page() is arrived
+    if route == LateDuesRoute():
+        assert arrived.debts.list.table.isVisible()
+    elif route == ApplicantsRoute():
+        assert arrived.toolbar.chips.current() == "candidates"
+    else:
+        assert arrived.toolbar.values == {"missing": "address"}
+
+
+def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
+    app = opened.context.app
+    assert app is not None
+    meeting = next(row for row in app.meetings.meetings() if row.is_past)
+    line = TodoItem(
+        key="x",
+        urgency=Urgency.TODAY,
+        icon="sign",
+        tone="warn",
+        title="x",
+        verb="Rédiger",
+        route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
+    )
+    _home(opened).today.chosen.emit(line)
+    settle(opened)
+    arrived: Any = opened.page("meetings")
+    assert arrived.right.currentWidget() is arrived.minutes
+
+
+def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
+    line = TodoItem(
+        key="copy",
+        urgency=Urgency.WEEK,
+        icon="download",
+        tone="neutral",
+        title="x",
+        verb="Copier",
+        route=BackupsRoute(),
+    )
+    _home(opened).today.chosen.emit(line)
+    settle(opened)
+    (dialog,) = opened.findChildren(SettingsDialog)
+    assert isinstance(dialog.stack.currentWidget(), BackupsSection)
+    dialog.close()

@@ -1,0 +1,38 @@
+"""What was said with a member who owes."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.features.dues.commands import RecordDebtorNote, RecordPayment
+from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
+from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
+from tests.helpers.tables import assert_undoable
+
+TODAY, PROMISED = date(2027, 6, 1), date(2027, 6, 15)
+
+
+def test_exchanges_add_up_keep_a_promise_and_outlive_the_debt(app: Application) -> None:
+    member = prepare_with_dues(app)["Caillou"]
+    app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text=" Paiera\n le 15 ", promised_on=PROMISED))
+    assert_undoable(app, lambda: app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="A rappelé")))
+    assert member not in find_parties_to_remind(app)
+    app.dues.record_payment(RecordPayment(party_id=member, amount=Decimal(300), paid_on=TODAY))
+    notes = [(note.at.date(), note.text, note.promised_on) for note in app.notes.notes_of(member)]
+    assert notes == [(TODAY, "A rappelé", None), (TODAY, "Paiera le 15", PROMISED)]
+    with pytest.raises(DuePaidError):
+        app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="Merci"))
+
+
+def test_an_exchange_has_words_and_no_promise_for_a_past_day(app: Application) -> None:
+    member = prepare_with_dues(app)["Caillou"]
+    with pytest.raises(ValidationError):
+        RecordDebtorNote(party_id=member, text=" ")
+    with pytest.raises(ValidationError):
+        app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="Promis", promised_on=date(2027, 5, 31)))
+    assert app.notes.notes_of(member) == ()

@@ -1,0 +1,129 @@
+"""Who owes what over all years, and who is written to about it."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
+from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER, PastReminder
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.commands import AddContact, ChangeState, NewContact
+from secretariat.features.members.models import PartyAddress
+from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, State
+from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
+
+TODAY = date(2027, 6, 1)
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    """Create the sample with the dues of 2026 and 2027 called."""
+    party_ids = prepare_with_dues(app)
+    scale = app.dues.campaign_draft().scale_id
+    assert scale is not None
+    app.dues.call_dues(build_dues_call(scale, year=2026, called_on=date(2026, 1, 5)))
+    return party_ids
+
+
+def load_debtor(app: Application, party_id: int) -> Debtor:
+    with app.store.read() as unit:
+        dues = app.dues.debts()
+        return next(debtor for debtor in load_debtors(unit.session, TODAY, dues) if debtor.reader.party_id == party_id)
+
+
+def pay(app: Application, party_id: int, amount: str) -> None:
+    app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=TODAY, amount=Decimal(amount)))
+
+
+def written(app: Application, party_id: int, kind: str = REMINDER, **changes: Any) -> None:
+    values: dict[str, Any] = {"state": MessageState.ACCEPTED, "sent_on": date(2027, 4, 2)}
+    now = datetime(2027, 4, 1, 23, 30, tzinfo=UTC)  # the 2nd in Paris
+    with app.store.write("Sample") as unit:
+        mailing = unit.add(Mailing(kind=kind, title="Relance", created_at=now))
+        given = {"mailing_id": mailing.id, "party_id": party_id, "name": "", "channel": Channel.EMAIL, "state_at": now}
+        unit.add(Message(**(given | values | changes)))
+
+
+def test_debts_are_those_of_every_year_the_oldest_first(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Caillou"], "300")
+    pay(app, members["Nacelle"], "2400")
+    assert [(row.name, row.year, row.balance) for row in app.dues.debts()] == [
+        ("Atelier Brume", 2026, Decimal(600)),
+        ("Atelier Brume", 2027, Decimal(600)),
+        ("Caillou & Fils", 2027, Decimal(300)),
+    ]
+
+
+def test_what_is_paid_later_was_owed_on_the_day_asked_for(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Nacelle"], "2400")
+    assert [row.year for row in app.dues.debts(date(2027, 5, 31)) if row.name == "Nacelle"] == [2026, 2027]
+    assert [row.year for row in app.dues.debts(date(2027, 1, 3)) if row.name == "Nacelle"] == [2026]
+
+
+def test_dues_are_asked_from_the_contact_for_invoicing_at_the_billing_address(
+    app: Application, members: dict[str, int]
+) -> None:
+    company = members["Brume"]
+    for first_name, role in (
+        ("Claire", ContactRoleKind.REPRESENTATIVE),
+        ("Nadia", ContactRoleKind.INVOICING),
+        ("Paul", ContactRoleKind.CONVOCATIONS),
+    ):
+        person = NewContact(
+            first_name=first_name, last_name="Aubert", email=f"{first_name.lower()}@brume.fr", roles=(role,)
+        )
+        app.members.add_contact(AddContact(organisation_id=company, contact=person))
+    with app.store.write("Sample") as unit:
+        for kind, city in ((AddressKind.POSTAL, "Poitiers"), (AddressKind.BILLING, "Niort")):
+            unit.add(PartyAddress(party_id=company, kind=kind, street="3 rue Basse", postcode="79000", city=city))
+    reader = load_debtor(app, company).reader
+    assert (reader.email, reader.representative) == ("nadia@brume.fr", "Nadia Aubert")
+    assert reader.address_lines == ("Atelier Brume", "Nadia AUBERT", "3 RUE BASSE", "79000 NIORT")
+
+
+def test_without_a_contact_the_company_itself_is_written_to(app: Application, members: dict[str, int]) -> None:
+    reader = load_debtor(app, members["Nacelle"]).reader
+    assert (reader.name, reader.representative, reader.civility) == ("Nacelle", "", "")
+    assert reader.channel is Channel.PAPER
+    assert reader.address_problem is not None
+
+
+def test_letters_about_it_are_known_from_the_outbox(app: Application, members: dict[str, int]) -> None:
+    company = members["Brume"]
+    written(app, company)
+    written(app, company, NOTICE, state=MessageState.PRINTED, sent_on=None)
+    for lost in (MessageState.WITHDRAWN, MessageState.REFUSED, MessageState.RETURNED):
+        written(app, company, state=lost)
+    written(app, company, "invitation")
+    written(app, members["Nacelle"])
+    day = date(2027, 4, 2)
+    assert load_debtor(app, company).reminder_history == (
+        PastReminder(created_on=day, sent_on=day),
+        PastReminder(created_on=day, sent_on=None, is_notice=True),
+    )
+
+
+def test_a_due_tells_when_it_was_last_reminded(app: Application, members: dict[str, int]) -> None:
+    written(app, members["Brume"])
+    written(app, members["Brume"], sent_on=date(2027, 5, 3))
+    written(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # of the year before
+    reminder_dates = {(row.name, row.year): row.reminded_on for row in app.dues.debts()}
+    assert reminder_dates["Atelier Brume", 2027] == date(2027, 5, 3)
+    assert reminder_dates["Nacelle", 2026] == date(2027, 1, 15)
+    assert reminder_dates["Nacelle", 2027] is None
+    assert reminder_dates["Caillou & Fils", 2027] is None
+
+
+def test_who_left_is_known(app: Application, members: dict[str, int]) -> None:
+    company = members["Brume"]
+    assert load_debtor(app, company).left_on is None
+    app.members.change_state(ChangeState(party_id=company, state=State.RESIGNED, since=date(2027, 5, 31)))
+    assert load_debtor(app, company).left_on == date(2027, 5, 31)

@@ -1,0 +1,233 @@
+"""What was owed on a day stays what it was, whatever happens later: every event of money has its day."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable
+from contextlib import closing, suppress
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import pytest
+from hypothesis import HealthCheck, example, given, settings
+from hypothesis import strategies as st
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.db.store import Store
+from secretariat.features.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
+from secretariat.features.dues.models import Allocation, Payment
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.rules import DueLineKind, DuesStatus
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.models import Membership
+from secretariat.features.members.rules import State
+from tests.helpers.services.dues_sample import build_dues_call, find_parties_to_remind, prepare_with_dues
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+PAID_ON, YEAR_END, RETURNED_ON = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 12)
+JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
+
+
+def pay(app: Application, party_id: int, amount: str, paid_on: date = PAID_ON, **more: Any) -> int:
+    return app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=paid_on, amount=Decimal(amount), **more))
+
+
+def owed(app: Application, on: date) -> dict[str, Decimal]:
+    return {row.name: row.balance for row in app.dues.debts(on)}
+
+
+def test_a_cheque_that_comes_back_in_january_was_received_at_the_end_of_the_year(
+    app: Application, clock: FixedClock
+) -> None:
+    """DUES-05: the accountant's figures went from 300 to 0 € after he had them."""
+    members = prepare_with_dues(app)
+    payment = pay(app, members["Caillou"], "300")
+    clock.instant = JANUARY
+    command = CancelPayment(id=payment, version=1, reason="Chèque impayé", ended_on=RETURNED_ON)
+    assert_undoable(app, lambda: app.dues.cancel_payment(command))
+    assert "Caillou & Fils" not in owed(app, YEAR_END)
+    assert app.dues.dues_status(members["Caillou"], YEAR_END).standing is DuesStatus.UP_TO_DATE
+    assert owed(app, RETURNED_ON)["Caillou & Fils"] == 300
+    assert "Caillou & Fils" not in owed(app, RETURNED_ON - timedelta(days=1))
+    assert app.dues.campaign_detail(2027, YEAR_END).figures.collected.amount == 300
+    assert app.dues.campaign_detail(2027).figures.collected.amount == 0
+
+
+@pytest.mark.parametrize("ended_on", [PAID_ON - timedelta(days=1), PAID_ON + timedelta(days=1)])
+def test_a_cheque_does_not_come_back_before_it_was_received_nor_tomorrow(app: Application, ended_on: date) -> None:
+    payment = pay(app, prepare_with_dues(app)["Caillou"], "300")
+    with pytest.raises(ValidationError) as refused:
+        app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé", ended_on=ended_on))
+    assert set(refused.value.errors) == {"ended_on"}
+
+
+def test_a_payment_that_is_undone_was_never_there(app: Application, clock: FixedClock) -> None:
+    members = prepare_with_dues(app)
+    before = owed(app, YEAR_END)
+    clock.instant = JANUARY
+    pay(app, members["Caillou"], "300")
+    assert owed(app, YEAR_END) != before
+    app.undo()
+    assert owed(app, YEAR_END) == before
+    app.redo()
+    assert "Caillou & Fils" not in owed(app, YEAR_END)
+
+
+def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clock: FixedClock) -> None:
+    members = prepare_with_dues(app)
+    before = owed(app, YEAR_END)
+    clock.instant = JANUARY
+    (brume,), (nacelle,) = app.dues.member_dues(members["Brume"]), app.dues.member_dues(members["Nacelle"])
+    for amount, reason in ((450, "Jeune entreprise"), (500, "Effectif")):
+        version = app.dues.member_dues(members["Brume"])[0].version
+        command = AdjustDue(id=brume.id, version=version, amount=Decimal(amount), reason=reason)
+        assert_undoable(app, lambda command=command: app.dues.adjust_due(command))
+    app.dues.cancel_due(CancelDue(id=nacelle.id, version=nacelle.version, reason="Liquidation"))
+    assert owed(app, YEAR_END) == before
+    assert owed(app, JANUARY.date()) == {"Atelier Brume": 500, "Caillou & Fils": 300}
+    (row,) = app.dues.member_dues(members["Brume"])
+    assert (row.called, row.full_amount, row.reason) == (500, 600, "Effectif")
+    assert [(line.kind, line.amount, line.noted_on) for line in row.lines] == [
+        (DueLineKind.REDUCTION, -150, JANUARY.date()),
+        (DueLineKind.COMPLEMENT, 50, JANUARY.date()),
+    ]
+
+
+def test_the_reason_of_a_change_can_be_corrected_by_itself(app: Application) -> None:
+    members = prepare_with_dues(app)
+    for reason in ("Jeune entrprise", "Jeune entreprise"):
+        (row,) = app.dues.member_dues(members["Brume"])
+        app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(450), reason=reason))
+    (row,) = app.dues.member_dues(members["Brume"])
+    assert (row.reason, len(row.lines)) == ("Jeune entreprise", 1)
+
+
+def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call(
+    app: Application, clock: FixedClock
+) -> None:
+    members = prepare_with_dues(app)
+    pay(app, members["Caillou"], "350", keep_credit=True)
+    clock.instant = JANUARY
+    app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
+    assert app.dues.payment_draft(members["Caillou"]).credit == 0
+    with app.store.read() as unit:
+        allocations = unit.session.execute(
+            select(Allocation.due_id.is_(None), Allocation.amount, Allocation.begins_on, Allocation.ends_on).order_by(
+                Allocation.id
+            )
+        ).all()
+    assert [tuple(row) for row in allocations] == [
+        (False, 300, PAID_ON, None),
+        (True, 50, PAID_ON, date(2028, 1, 4)),
+        (False, 50, date(2028, 1, 4), None),
+    ]
+    assert owed(app, JANUARY.date())["Caillou & Fils"] == 250
+
+
+def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
+    """DUES-08: 75 € more were called for the year that was paid."""
+    members = prepare_with_dues(app)
+    pay(app, members["Caillou"], "300")
+    app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=PAID_ON))
+    with app.store.write("Back") as unit:
+        unit.add(
+            Membership(party_id=members["Caillou"], number="0099", category_id=1, joined_on=PAID_ON, state=State.ACTIVE)
+        )
+    campaign = app.dues.campaign_detail().campaign
+    assert campaign is not None
+    assert app.dues.campaign_detail().uncalled_count == 0
+    missing = CallMissingDues(campaign_id=campaign.id, called_on=PAID_ON, due_on=PAID_ON)
+    assert app.dues.preview_missing_dues(missing).count == 0
+
+
+def test_who_left_is_not_among_those_to_remind(app: Application) -> None:
+    """DUES-07: the one who left stayed « à relancer »."""
+    members = prepare_with_dues(app)
+    assert len(find_parties_to_remind(app)) == 3
+    app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=date(2027, 1, 2)))
+    detail = app.dues.campaign_detail()
+    assert len(find_parties_to_remind(app)) == 2
+    assert detail.figures.late.count == 3, "it is owed all the same"
+
+
+KINDS = ["pay", "keep", "cancel", "adjust", "drop", "credit", "call", "undo"]
+EVENTS = st.lists(
+    st.tuples(st.sampled_from(KINDS), st.integers(0, 2), st.integers(1, 900), st.integers(1, 40)),
+    min_size=4,
+    max_size=8,
+)
+
+
+@settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@given(events=EVENTS)
+@example(events=[("pay", 2, 113, 13), ("cancel", 2, 1, 6)])
+def test_whatever_is_done_no_past_day_moves_and_money_is_always_somewhere(
+    empty_file: Path, tmp_path: Path, events: list[tuple[str, int, int, int]]
+) -> None:
+    file = tmp_path / "story.secretariat"
+    shutil.copy(empty_file, file)
+    clock = FixedClock(datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris")))
+    with closing(
+        Application(Store.open(str(file), clock=clock, workstation="seat-1"))
+    ) as app:  # the next story needs it
+        _live(app, clock, events)
+
+
+def _live(app: Application, clock: FixedClock, events: list[tuple[str, int, int, int]]) -> None:
+    members = list(prepare_with_dues(app).values())
+    seen: dict[date, object] = {}
+    for name, who, amount, days in events:
+        with suppress(UserError):
+            _do(app, name, members[who], Decimal(amount))
+        if name == "undo":  # what is taken back was never there
+            seen.clear()
+        assert {day: _figures(app, day) for day in seen} == seen
+        seen[clock.today()] = _figures(app, clock.today())
+        clock.instant += timedelta(days=days)
+
+
+def _figures(app: Application, day: date) -> object:
+    """All that is said of a day; on each, the money of a payment is in one place or was given back."""
+    with app.store.read() as unit:
+        held = unit.session.execute(
+            select(Payment.id, Payment.amount, Allocation.amount)
+            .join(Allocation, Allocation.payment_id == Payment.id)
+            .where(is_allocation_active(day))
+        ).all()
+        stood = load_dues_statuses(unit.session, day)
+    sums: dict[int, Decimal] = {}
+    for id_, _whole, part in held:
+        sums[id_] = sums.get(id_, Decimal(0)) + part
+    assert sums == {id_: whole for id_, whole, _part in held}
+    return [(row.reference, row.called, row.paid, row.balance) for row in app.dues.debts(day)], stood, sums
+
+
+def _do(app: Application, name: str, party_id: int, amount: Decimal) -> None:
+    today = app.today
+    dues = [row for row in app.dues.member_dues(party_id) if not row.is_cancelled]
+    payments = [row for row in app.dues.payments() if row.party_id == party_id and row.cancelled_on is None]
+    actions: dict[str, Callable[[], object]] = {
+        "pay": lambda: pay(app, party_id, str(amount), today, is_another=True),
+        "keep": lambda: pay(app, party_id, str(amount), today, is_another=True, keep_credit=True),
+        "credit": lambda: app.dues.use_credit(party_id),
+        "undo": app.undo,
+        "call": lambda: app.dues.call_dues(build_dues_call(1, year=2028, called_on=today)),
+    }
+    if name == "cancel" and payments:
+        row = payments[0]
+        app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=today))
+    elif name == "adjust" and dues:
+        app.dues.adjust_due(AdjustDue(id=dues[0].id, version=dues[0].version, amount=amount, reason="Accord"))
+    elif name == "drop" and dues:
+        app.dues.cancel_due(CancelDue(id=dues[0].id, version=dues[0].version, reason="Départ"))
+    elif name in actions:
+        actions[name]()

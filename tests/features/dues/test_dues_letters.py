@@ -1,0 +1,335 @@
+"""Every delivered text about dues, read on paper and as an e-mail, for members of every kind."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.resources import resource_path
+from secretariat.features.association.commands import SetStatute, UpdateAssociation
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
+from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
+from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
+from secretariat.features.dues.text.letter_template_types import TEMPLATES
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.mail.text.template_parser import describe_condition, parse_paragraphs
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules import Channel, State
+from tests.helpers.dues_status import reason_text
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_letters_sample import (
+    addressee,
+    create_debtors,
+    pay,
+    read_letter_texts,
+    record_sent_letter,
+)
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    return create_debtors(app)
+
+
+def aside(letters: Correspondence, party_id: int) -> str:
+    reason = addressee(letters, party_id).exclusion_reason
+    return flat(reason_text(reason)) if reason else ""
+
+
+def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, members: dict[str, int]) -> None:
+    for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Écume"]):
+        assert "Appel de cotisation 2027" in text
+        assert (
+            "Madame, chère adhérente, Nous vous adressons l’appel de la cotisation 2027 d’Écume à l’association "
+            "Arvenne Numérique, pour la période du 1er janvier 2027 au 31 décembre 2027. Son montant est de 600,00 €, "
+            "pour un effectif déclaré de 12 salariés. Merci de le régler au plus tard le 28 février 2027."
+        ) in text
+        assert "2027 COT-2027-0005 04/01/2027 600,00 € — 600,00 €" in text
+        assert "ARVENNE NUM ASSOC" in text
+        assert "FR76 9999 9000 0100 0123 4567 809" in text
+        assert "Si votre règlement pour 2027 nous est parvenu entre-temps" in text
+        assert "Effectif d’Écume (adhérent n° 0006)" in text
+        assert "reste dû de" not in text
+
+
+def test_a_call_asks_for_what_is_left_of_earlier_years_too(app: Application, members: dict[str, int]) -> None:
+    for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Nuage"]):
+        assert "Madame, Monsieur, cher adhérent," in text
+        assert "Total 1 200,00 € — 1 200,00 €" in text
+        assert "Avec ce qui reste dû de la cotisation 2026, le total à régler est de 1 200,00 €." in text
+        assert "COT-2026-0007 COT-2027-0008" in text
+
+
+def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Awa"], "80")
+    for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Awa"]):
+        assert "Madame, chère adhérente, Nous vous adressons l’appel de votre cotisation 2027 à l’association" in text
+        assert "Nous avons déjà reçu 20,00 € et vous en remercions : seul le reste est à régler." in text
+        assert "ffectif" not in text
+
+
+def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Yann"], "120")
+    letters = app.dues_letters.prepare_calls(2027)
+    assert aside(letters, members["Yann"]) == "rien ne reste à payer"
+    assert aside(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
+    record_sent_letter(app, members["Awa"], kind="dues_call", about_table="campaign", about_id=letters.about_id)
+    record_sent_letter(
+        app,
+        members["Écume"],
+        kind="dues_call",
+        about_table="campaign",
+        about_id=letters.about_id,
+        state=MessageState.PRINTED,
+        sent_on=None,
+    )
+    letters = app.dues_letters.prepare_calls(2027)
+    assert aside(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
+    assert aside(letters, members["Écume"]) == "son appel n’est pas encore parti"
+    with pytest.raises(NotFoundError):
+        app.dues_letters.prepare_calls(2031)
+
+
+def test_a_campaign_was_sent_once_everybody_who_owes_has_his_call(app: Application, members: dict[str, int]) -> None:
+    def send(*party_ids: int) -> None:
+        letters = app.dues_letters.prepare_calls(2027)
+        chosen = {
+            addressee.party_id: (addressee.channel,)
+            for addressee in letters.addressees
+            if addressee.party_id in party_ids
+        }
+        mailing = app.queue_mailing(letters, chosen, enclosures=["letter"])
+        app.outbox.mark_sent(mailing)
+
+    everybody = [addressee.party_id for addressee in app.dues_letters.prepare_calls(2027).addressees]
+    send(members["Awa"], members["Horizon"])
+    calling = next(row for row in app.history() if row.message == "Dues {year} called")
+    with pytest.raises(UserError):
+        app.undo(calling.id)
+    assert app.dues.campaign_detail(2027).campaign.sent_on is None  # type: ignore[union-attr]
+    send(*(party_id for party_id in everybody if party_id not in (members["Awa"], members["Horizon"])))
+    assert app.dues.campaign_detail(2027).campaign.sent_on == date(2027, 6, 1)  # type: ignore[union-attr]
+    assert aside(app.dues_letters.prepare_calls(2027), members["Awa"]) == "appel envoyé le 1er juin 2027"
+
+
+def test_the_first_reminder_is_courteous(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Écume"], "200")
+    letters = app.dues_letters.prepare_reminders()
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "Cotisation 2027 : il reste 400,00 €" in text
+        assert (
+            "Sauf erreur ou omission de notre part, nous n’avons pas reçu le règlement complet de la cotisation 2027 "
+            "d’Écume : il reste 400,00 €, à payer depuis le 28 février 2027."
+        ) in text
+        assert "Nous avons bien reçu 200,00 € et vous en remercions : seul le reste vous est demandé." in text
+        assert "mise en demeure" not in text
+    assert "Première relance" in read_letter_texts(letters, members["Écume"])[0]
+    assert letters.format_variant_name(addressee(letters, members["Écume"])) == "Première relance"
+
+
+def test_the_second_reminder_quotes_the_first_one(app: Application, members: dict[str, int]) -> None:
+    record_sent_letter(app, members["Yann"])
+    letters = app.dues_letters.prepare_reminders()
+    for text in read_letter_texts(letters, members["Yann"]):
+        assert "Cotisations 2026 et 2027 : il reste 120,00 €" in text
+        assert (
+            "Monsieur, cher adhérent, Malgré notre rappel du 2 avril 2027, nous n’avons toujours pas reçu le règlement "
+            "de vos cotisations 2026 et 2027 : il reste 120,00 €, à payer depuis le 28 février 2026."
+        ) in text
+    assert letters.format_variant_name(addressee(letters, members["Yann"])) == "Deuxième relance"
+
+
+def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[str, int]) -> None:
+    for day in (date(2027, 3, 3), date(2027, 4, 2)):
+        record_sent_letter(app, members["Horizon"], day)
+    letters = app.dues_letters.prepare_reminders()
+    for text in read_letter_texts(letters, members["Horizon"]):
+        assert (
+            "Malgré nos rappels du 3 mars 2027 et du 2 avril 2027, nous n’avons toujours pas reçu le règlement des "
+            "cotisations 2026 et 2027 d’Horizon & Fils"
+        ) in text
+        assert (
+            "Ce courrier est notre dernier rappel. Sans règlement ni nouvelle de votre part d’ici au 16 juin 2027, "
+            "nous serions contraints de vous adresser une mise en demeure."
+        ) in text
+        assert "Si votre règlement nous est parvenu entre-temps, merci de ne pas tenir compte de ce courrier." in text
+    assert letters.format_variant_name(addressee(letters, members["Horizon"])) == "Dernière relance"
+    assert letters.format_status([addressee(letters, members["Horizon"])]) == (
+        "1\u202f200,00\u00a0€ à réclamer",
+        "neutral",
+    )
+
+
+def test_a_reminder_names_the_cheque_that_came_back_and_waits_for_no_debit_that_was_rejected(
+    app: Application, members: dict[str, int]
+) -> None:
+    due = next(debt for debt in app.dues.debts() if debt.party_id == members["Écume"])
+    app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, debited_on=app.today))
+    assert "prélèvement" in aside(app.dues_letters.prepare_reminders(), members["Écume"])
+    pay(app, members["Écume"], "600", method=PaymentMethod.CHEQUE, cheque_number="n° 44 0004")
+    row = next(payment for payment in app.dues.payments() if payment.cheque_number == "440004")
+    app.dues.cancel_payment(
+        CancelPayment(id=row.id, version=row.version, reason="Rejet", ending=PaymentReversal.BOUNCED)
+    )
+    letters = app.dues_letters.prepare_reminders()
+    assert aside(letters, members["Écume"]) == ""
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "Notre banque nous a retourné le chèque n° 440004 de 600,00 €, resté impayé." in text
+    assert "impayé" not in read_letter_texts(letters, members["Horizon"])[0]
+
+
+def test_the_last_reminder_is_the_one_that_the_association_chose(app: Application, members: dict[str, int]) -> None:
+    detail = app.association.detail()
+    app.association.update_association(
+        UpdateAssociation(version=detail.version, territory=detail.territory, reminder_count=2, reminder_every_days=45)
+    )
+    for name, days in (
+        ("Horizon", [date(2027, 4, 17)]),
+        ("Nuage", [date(2027, 4, 18)]),
+        ("Awa", [date(2027, 3, 3), date(2027, 4, 2)]),
+    ):
+        for day in days:
+            record_sent_letter(app, members[name], day)
+    letters = app.dues_letters.prepare_reminders()
+    assert aside(letters, members["Horizon"]) == ""
+    assert "Ce courrier est notre dernier rappel." in read_letter_texts(letters, members["Horizon"])[0]
+    assert aside(letters, members["Nuage"]) == "prochaine lettre à partir du 2 juin 2027"
+    assert aside(letters, members["Awa"]).endswith("la mise en demeure vient ensuite")
+
+
+def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
+    app: Application, members: dict[str, int]
+) -> None:
+    for day in (date(2027, 3, 3), date(2027, 4, 2), date(2027, 5, 2)):
+        record_sent_letter(app, members["Horizon"], day)
+        record_sent_letter(app, members["Awa"], day)
+    assert aside(app.dues_letters.prepare_reminders(), members["Horizon"]).endswith("la mise en demeure vient ensuite")
+    letters = app.dues_letters.prepare_formal_notices()
+    assert aside(letters, members["Nuage"]) == "n’a pas encore reçu toutes les relances"
+    company = addressee(letters, members["Horizon"])
+    assert (company.exclusion_reason, company.channel, company.email) == (None, Channel.REGISTERED, "")
+    text, _email = read_letter_texts(letters, members["Horizon"])
+    assert "Mise en demeure de payer Lettre recommandée avec avis de réception" in text
+    assert (
+        "Par la présente, nous vous mettons en demeure de régler la somme de 1 200,00 € dans un délai de 30 jours à "
+        "compter de la réception de ce courrier. À défaut, le conseil d’administration pourra prononcer la radiation "
+        "d’Horizon & Fils, dans les conditions prévues par les statuts, après vous avoir invité à présenter vos "
+        "observations."
+    ) in text
+    command = SetStatute(
+        meeting_kind=MeetingKind.BOARD, name="days_to_pay", value=15, effective_on=date(2020, 1, 1), article="8"
+    )
+    app.association.set_statute(command)
+    text, _email = read_letter_texts(app.dues_letters.prepare_formal_notices(), members["Awa"])
+    assert "dans un délai de 15 jours" in text
+    assert "votre radiation, conformément aux statuts (art. 8), après vous avoir invitée à présenter" in text
+
+
+def test_two_seats_never_remind_the_same_members_at_once(app: Application, members: dict[str, int]) -> None:
+    mine, theirs = app.dues_letters.prepare_reminders(), app.dues_letters.prepare_reminders()
+    chosen = {members["Awa"]: (Channel.EMAIL,)}
+    app.outbox.withdraw(app.queue_mailing(theirs, chosen, enclosures=()))
+    app.queue_mailing(theirs, chosen, enclosures=())
+    with pytest.raises(ConcurrentRemindersError):
+        app.queue_mailing(mine, chosen, enclosures=())
+    assert (
+        aside(app.dues_letters.prepare_reminders(), members["Awa"])
+        == "la lettre du 1er juin 2027 n’est pas encore partie"
+    )
+
+
+def test_who_left_the_association_is_reminded_by_hand_only(app: Application, members: dict[str, int]) -> None:
+    app.members.change_state(ChangeState(party_id=members["Yann"], state=State.RESIGNED, since=date(2027, 5, 31)))
+    letters = app.dues_letters.prepare_reminders([members["Yann"]])
+    assert [addressee.party_id for addressee in letters.addressees] == [members["Yann"]]
+    assert aside(letters, members["Yann"]) == "a quitté l’association le 31 mai 2027"
+    assert addressee(letters, members["Yann"]).may_be_included
+
+
+def test_a_receipt_tells_what_was_paid_how_and_when(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Awa"], "60", method=PaymentMethod.CHEQUE, cheque_number="0042")
+    pay(app, members["Awa"], "100", keep_credit=True)
+    pay(app, members["Écume"], "200", method=PaymentMethod.CASH)
+    letters = app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
+    for text in read_letter_texts(letters, members["Awa"]):
+        assert "vos règlements, 160,00 € en tout, pour vos cotisations 2026 et 2027, et vous en remercions." in text
+        assert "PAI-2027-0001 03/03/2027 par chèque n° 0042 COT-2026-0003 60,00 €" in text
+        assert "Vous avez versé 40,00 € d’avance : cette somme sera déduite de votre prochaine cotisation." in text
+        assert "Il reste" not in text
+        assert "Il n’est pas un reçu fiscal" in text
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "Nous avons bien reçu votre règlement de 200,00 € pour la cotisation 2027 d’Écume" in text
+        assert "en espèces" in text
+        assert "Il reste 400,00 € à régler." in text
+
+
+def test_a_receipt_printed_again_has_the_same_number(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Awa"], "60")
+    ids = [row.id for row in app.dues.payments()]
+    assert read_letter_texts(app.dues_letters.prepare_receipts(ids), members["Awa"]) == read_letter_texts(
+        app.dues_letters.prepare_receipts(ids), members["Awa"]
+    )
+
+
+@pytest.mark.parametrize("with_others", [False, True])
+def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
+    app: Application, members: dict[str, int], with_others: bool
+) -> None:
+    awa = members["Awa"]
+    pay(app, awa, "60")
+    (first,) = (row.id for row in app.dues.payments())
+    pay(app, members["Écume"], "200")
+
+    def of_all() -> Correspondence:
+        return app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
+
+    assert aside(of_all(), awa) == ""
+    sent = of_all() if with_others else app.dues_letters.prepare_receipts([first])
+    app.queue_mailing(sent, {awa: [Channel.EMAIL]}, enclosures=())
+    for letters in (of_all(), app.dues_letters.prepare_receipts([first])):
+        assert aside(letters, awa) == "le même courrier reste à partir"
+        assert addressee(letters, awa).may_be_included
+    assert aside(app.dues_letters.prepare_receipts([first], again=True), awa) == aside(of_all(), members["Écume"]) == ""
+    pay(app, awa, "60")
+    assert aside(of_all(), awa) == ""
+    assert aside(app.dues_letters.prepare_receipts([first]), awa) != ""
+
+
+def test_a_certificate_is_given_to_who_has_paid_all_of_the_year(app: Application, members: dict[str, int]) -> None:
+    pay(app, members["Awa"], "120", method=PaymentMethod.CARD)
+    pay(app, members["Écume"], "200")
+    letters = app.dues_letters.prepare_certificates(2027)
+    expected = (
+        "Nous attestons qu’Awa Diallo (n° d’adhérent 0008) est membre de l’association Arvenne Numérique et à jour de "
+        "sa cotisation 2027, pour la période du 1er janvier 2027 au 31 décembre 2027, d’un montant de 60,00 €, réglée "
+        "le 3 mars 2027 par carte bancaire."
+    )
+    printed, email = read_letter_texts(letters, members["Awa"])
+    assert expected in printed
+    assert "chère adhérente" not in printed
+    assert f"Madame, chère adhérente, {expected}" in email
+    assert aside(letters, members["Écume"]) == "la cotisation 2027 n’est pas entièrement payée"
+    assert len(letters.addressees) == 2
+
+
+def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
+    members = create_debtors(app, currency="XPF")
+    letters = app.dues_letters.prepare_reminders()
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "il reste 600 FCFP, à payer depuis" in text
+    parts = letters.build_letter(addressee(letters, members["Écume"]), by_email=False).parts
+    assert [part.code for part in parts if hasattr(part, "code")] == [""]
+
+
+@pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
+def test_the_editor_says_when_each_passage_appears_and_gives_the_text_back(kind: TemplateType) -> None:
+    text = resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
+    parsed = parse_paragraphs(text)
+    assert "".join(paragraph.to_source() for paragraph in parsed) == text
+    assert all(describe_condition(paragraph.condition) for paragraph in parsed if paragraph.condition)

@@ -1,0 +1,318 @@
+"""Payments: shared among dues, numbered, cancelled but never erased."""
+
+from __future__ import annotations
+
+import threading
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import DuplicatePaymentError, StaleRecordError, ValidationError
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.db.change_feed import Changes
+from secretariat.db.errors import UndoConflictError
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import CancelPayment, RecordPayment
+from secretariat.features.dues.rules import Charge, DuesStatus, PaymentMethod
+from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules import State
+from tests.helpers.dues_status import Receipt, compute_status_on
+from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
+from tests.helpers.tables import dump_tables
+
+pytestmark = pytest.mark.both_databases
+
+TODAY = date(2027, 6, 1)
+
+
+def pay(app: Application, party_id: int, amount: str, paid_on: date = TODAY, **more: object) -> int:
+    return app.dues.record_payment(
+        RecordPayment(party_id=party_id, paid_on=paid_on, amount=Decimal(amount), **more)  # type: ignore[arg-type]
+    )
+
+
+def balances(app: Application) -> dict[str, tuple[Decimal, Decimal]]:
+    return {row.reference: (row.paid, row.balance) for row in app.dues.campaign_detail(2027).rows}
+
+
+def test_several_payments_settle_a_due_and_keep_their_numbers(app: Application) -> None:
+    members = prepare_with_dues(app)
+    pay(app, members["Brume"], "250.00", date(2027, 2, 1))
+    assert app.dues.dues_status(members["Brume"], date(2027, 2, 28)).standing is DuesStatus.PARTLY
+    assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.LATE
+    pay(app, members["Brume"], "350.00", method=PaymentMethod.CHEQUE, cheque_number="4471208", bank="Banque du Val")
+    assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.UP_TO_DATE
+    assert [(row.number, row.amount, row.allocated_to) for row in app.dues.payments()] == [
+        ("PAI-2027-0002", Decimal("350.00"), "COT-2027-0001"),
+        ("PAI-2027-0001", Decimal("250.00"), "COT-2027-0001"),
+    ]
+    assert app.dues.payment_draft(members["Nacelle"]).banks == ("Banque du Val",)
+
+
+def test_undoing_a_payment_cancels_it_and_gives_the_balances_back(app: Application) -> None:
+    members = prepare_with_dues(app)
+    before = balances(app)
+    pay(app, members["Caillou"], "300.00")
+    after = balances(app)
+    assert after != before
+    app.undo()
+    assert balances(app) == before
+    (row,) = app.dues.payments()
+    assert (row.number, row.cancelled_on, row.cancel_reason) == ("PAI-2027-0001", TODAY, "Saisi par erreur")
+    app.redo()
+    assert balances(app) == after
+    assert app.dues.payments()[0].cancelled_on is None
+
+
+def test_a_cancelled_payment_keeps_its_number_and_says_why(app: Application) -> None:
+    members = prepare_with_dues(app)
+    before = balances(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    command = CancelPayment(id=payment, version=1, reason="Chèque sans provision")
+    with pytest.raises(ValidationError):
+        CancelPayment(id=payment, version=1, reason=" ")
+    cancelled = dump_tables(app.store)
+    app.dues.cancel_payment(command)
+    assert balances(app) == before
+    with pytest.raises(PaymentCancelledError):
+        app.dues.cancel_payment(CancelPayment(id=payment, version=2, reason="Encore"))
+    app.undo()
+    assert dump_tables(app.store) == cancelled
+    app.redo()
+    assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
+    assert pay(app, members["Caillou"], "300.00") > payment
+    assert app.dues.payments()[0].number == "PAI-2027-0002"
+
+
+def test_a_cancellation_is_not_undone_once_the_due_was_paid_again(app: Application) -> None:
+    members = prepare_with_dues(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Chèque perdu"))
+    entry = app.undo_log.next_undo()
+    pay(app, members["Caillou"], "300.00")
+    with pytest.raises(UndoConflictError):
+        app.undo(entry)
+
+
+def test_a_payment_cancelled_by_hand_cannot_be_undone_too(app: Application) -> None:
+    members = prepare_with_dues(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    entry = app.undo_log.next_undo()
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Chèque perdu"))
+    with pytest.raises(NothingToUndoError):
+        app.undo(entry)
+
+
+def test_a_payment_goes_to_the_oldest_dues_first_unless_told_otherwise(app: Application) -> None:
+    members = prepare_with_dues(app)
+    app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
+    pay(app, members["Caillou"], "400.00")
+    assert [(row.year, row.paid) for row in app.dues.member_dues(members["Caillou"])] == [
+        (2028, Decimal("100.00")),
+        (2027, Decimal("300.00")),
+    ]
+    newer, older = app.dues.member_dues(members["Brume"])
+    pay(app, members["Brume"], "700.00", allocation={newer.id: Decimal(600), older.id: Decimal(100)})
+    assert [row.paid for row in app.dues.member_dues(members["Brume"])] == [Decimal("600.00"), Decimal("100.00")]
+    with pytest.raises(ValidationError) as refused:
+        pay(app, members["Brume"], "10.00", allocation={newer.id: Decimal(10)})
+    assert "allocation" in refused.value.errors
+
+
+def test_more_than_is_owed_is_refused_or_kept_for_the_next_dues(app: Application) -> None:
+    members = prepare_with_dues(app)
+    with pytest.raises(OverpaidError) as refused:
+        pay(app, members["Caillou"], "350.00")
+    assert str(refused.value) == (
+        "Caillou & Fils doit 300,00\u00a0€\u00a0: il resterait 50,00\u00a0€. Diminuez le montant, "
+        "ou gardez le reste en avoir."
+    )
+    pay(app, members["Caillou"], "350.00", keep_credit=True)
+    assert app.dues.payment_draft(members["Caillou"]).credit == Decimal("50.00")
+    app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
+    newer, _older = app.dues.member_dues(members["Caillou"])
+    assert (newer.paid, newer.balance) == (Decimal("50.00"), Decimal("250.00"))
+    assert app.dues.payment_draft(members["Caillou"]).credit == 0
+
+
+def test_credit_is_used_when_asked(app: Application) -> None:
+    members = prepare_with_dues(app)
+    pay(app, members["Caillou"], "100.00", allocation={}, keep_credit=True)
+    assert app.dues.payment_draft(members["Caillou"]).owed == Decimal("300.00")
+    before = dump_tables(app.store)
+    assert app.dues.use_credit(members["Caillou"]) == Decimal("100.00")
+    assert app.dues.payment_draft(members["Caillou"]).owed == Decimal("200.00")
+    app.undo()
+    assert dump_tables(app.store) == before
+
+
+def test_a_day_to_come_a_nil_amount_and_a_part_of_a_franc_are_refused(app: Application) -> None:
+    members = prepare_with_dues(app, currency="XPF")
+    with pytest.raises(ValidationError) as refused:
+        pay(app, members["Caillou"], "10.50", date(2027, 6, 2))
+    assert set(refused.value.errors) == {"amount", "paid_on"}
+    with pytest.raises(ValidationError) as refused:
+        pay(app, members["Caillou"], "0")
+    assert set(refused.value.errors) == {"amount"}
+    assert app.dues.payments() == ()
+
+
+def test_an_older_version_of_a_payment_is_refused(app: Application) -> None:
+    members = prepare_with_dues(app)
+    payment = pay(app, members["Caillou"], "300.00")
+    with pytest.raises(StaleRecordError):
+        app.dues.cancel_payment(CancelPayment(id=payment, version=9, reason="Essai"))
+
+
+def test_many_payments_are_one_step_with_numbers_in_order(app: Application) -> None:
+    members = prepare_with_dues(app)
+    before = balances(app)
+    commands = [
+        RecordPayment(party_id=members[name], paid_on=TODAY, amount=Decimal(amount))
+        for name, amount in (("Caillou", 100), ("Brume", 600), ("Caillou", 200))
+    ]
+    assert app.dues.record_payments(commands) == 3
+    assert sorted(row.number for row in app.dues.payments()) == ["PAI-2027-0001", "PAI-2027-0002", "PAI-2027-0003"]
+    assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.UP_TO_DATE
+    with pytest.raises(OverpaidError):
+        app.dues.record_payments(commands)
+    app.undo()
+    assert balances(app) == before
+
+
+def test_standings_of_all_agree_with_the_pure_rule_on_every_day(app: Application) -> None:
+    members = prepare_with_dues(app)
+    pay(app, members["Brume"], "250.00", date(2027, 2, 1))
+    pay(app, members["Brume"], "350.00", date(2027, 4, 1))
+    late = pay(app, members["Nacelle"], "1200.00", date(2027, 3, 15))
+    app.dues.cancel_payment(CancelPayment(id=late, version=1, reason="Chèque sans provision"))
+    with app.store.read() as unit:
+        charges = queries.load_open_charges(unit.session) | {}
+        days = [date(2027, 1, 1), date(2027, 1, 4), date(2027, 2, 1), date(2027, 3, 1), date(2027, 4, 1), TODAY]
+        statuses = [queries.load_dues_statuses(unit.session, day) for day in days]
+    brume = Charge(
+        id=1,
+        year=2027,
+        amount=Decimal("600.00"),
+        called_on=date(2027, 1, 4),
+        due_on=date(2027, 2, 28),
+        starts_on=date(2027, 1, 1),
+        ends_on=date(2027, 12, 31),
+    )
+    receipts = [
+        Receipt(due_id=1, paid_on=date(2027, 2, 1), amount=Decimal("250.00")),
+        Receipt(due_id=1, paid_on=date(2027, 4, 1), amount=Decimal("350.00")),
+    ]
+    assert [result[members["Brume"]] for result in statuses] == [
+        compute_status_on([brume], receipts, day) for day in days
+    ]
+    assert members["Nacelle"] in charges
+    assert statuses[-1][members["Nacelle"]].standing is DuesStatus.LATE
+    assert set(statuses[0]) == set(members.values())
+
+
+def test_two_seats_paying_the_same_due_at_once_do_not_pay_it_twice(app: Application, target: str) -> None:
+    members = prepare_with_dues(app)
+    other = Application(Store.open(target, clock=app.clock, actor="Autre", workstation="seat-2"))
+    together = threading.Barrier(2)
+    refused: list[Exception] = []
+
+    def pay_all(workstation: Application) -> None:
+        together.wait(60)
+        try:
+            pay(workstation, members["Caillou"], "300.00")
+        except (OverpaidError, DuplicatePaymentError) as error:  # whichever is looked at first
+            refused.append(error)
+
+    threads = [threading.Thread(target=pay_all, args=(workstation,)) for workstation in (app, other)]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join(60)
+    other.store.close()
+    assert len(refused) == 1
+    assert balances(app)["COT-2027-0002"] == (Decimal("300.00"), Decimal("0.00"))
+
+
+@pytest.mark.parametrize("typed", ["1200", "1 200,00 €", "1200,00", TODAY.strftime("%d/%m"), "nacelle 1200"])
+def test_a_payment_is_found_by_what_the_statement_of_the_bank_says(app: Application, typed: str) -> None:
+    members = prepare_with_dues(app)
+    pay(app, members["Nacelle"], "1200.00")
+    pay(app, members["Caillou"], "300.00", date(2027, 5, 31))
+    assert [row.name for row in app.dues.payments() if matches_search_key(typed, row.search_key)] == ["Nacelle"]
+
+
+def test_payers_are_listed_by_name(app: Application) -> None:
+    prepare_with_dues(app)
+    assert [row.name for row in app.dues.payers()] == ["Atelier Brume", "Caillou & Fils", "Doyenne", "Nacelle"]
+
+
+def test_a_sheet_after_a_payment_is_the_sheet_read_again(app: Application) -> None:
+    members, heard = prepare_with_dues(app), list[Changes]()
+    app.changes.subscribe(heard.append)
+    detail = app.dues.campaign_detail()
+    pay(app, members["Caillou"], "300.00")
+    paid = app.dues.refresh_campaign_detail(detail, heard[-1].tables["due"])
+    assert paid.late != detail.late
+    again = app.dues.campaign_detail()
+    assert (paid.rows, paid.figures, paid.late) == (again.rows, again.figures, again.late)
+    app.undo()
+    back, again = app.dues.refresh_campaign_detail(paid, heard[-1].tables["due"]), app.dues.campaign_detail()
+    assert (back.rows, back.figures, back.late) == (again.rows, again.figures, again.late)
+
+
+def test_who_left_comes_after_the_members_who_may_pay(app: Application) -> None:
+    members = prepare_with_dues(app)
+    with app.store.write("Left") as unit:
+        unit.session.query(Membership).filter_by(party_id=members["Brume"]).one().state = State.RESIGNED
+    rows = app.dues.payers()
+    assert [(row.name, row.has_left) for row in rows[-2:]] == [("Nacelle", False), ("Atelier Brume", True)]
+
+
+def test_a_payer_is_found_by_the_name_of_whoever_belongs_to_it(app: Application) -> None:
+    members = prepare_with_dues(app)
+    with app.store.write("Somebody works there") as unit:
+        person = unit.add(Party(name="Hugo Bonneau", sort_key="bonneau hugo", folded_name="hugo bonneau"))
+        unit.add(Contact(organisation_id=members["Caillou"], person_id=person.id))
+    payers = [row for row in app.dues.payers() if matches_search_key("bonneau", row.search_key)]
+    assert [(row.party_id, row.people) for row in payers] == [(members["Caillou"], ("Hugo Bonneau",))]
+
+
+def test_the_same_cheque_under_another_member_is_asked_about_and_names_the_first(app: Application) -> None:
+    members = prepare_with_dues(app)
+    cheque = RecordPayment(
+        party_id=members["Nacelle"],
+        paid_on=date(2027, 5, 1),
+        amount=Decimal(100),
+        method=PaymentMethod.CHEQUE,
+        cheque_number="7654321",
+    )
+    app.dues.record_payment(cheque)
+    with pytest.raises(DuplicatePaymentError, match="Nacelle"):
+        app.dues.record_payment(replace(cheque, party_id=members["Brume"]))
+    app.dues.record_payment(replace(cheque, party_id=members["Brume"], amount=Decimal(50)))
+
+
+def test_a_transfer_typed_days_after_the_bank_told_it_is_asked_about(app: Application) -> None:
+    def record(day: int, reference: str = "") -> None:
+        app.dues.record_payment(
+            RecordPayment(
+                party_id=id_,
+                paid_on=date(2027, 5, day),
+                amount=Decimal(50),
+                method=PaymentMethod.TRANSFER,
+                reference=reference,
+            )
+        )
+
+    id_ = prepare_with_dues(app)["Caillou"]
+    record(9, "VIR CAILLOU")
+    with pytest.raises(DuplicatePaymentError):
+        record(14)
+    record(30)

@@ -1,0 +1,299 @@
+"""Headcounts that are declared after the call: noted, imported, asked for again, and the calls corrected for them."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.db.change_feed import Changes
+from secretariat.features.dues.commands import (
+    AddDueLines,
+    AdjustDue,
+    AdjustDuesToHeadcounts,
+    CloseCampaign,
+    IssueInvoices,
+    RecordHeadcounts,
+    RecordPayment,
+)
+from secretariat.features.dues.importing.headcount_spreadsheet import NoHeadcountsError
+from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow
+from secretariat.features.dues.rules import DueLineKind, DuesStatus
+from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.service.campaigns import YearClosedError
+from secretariat.features.dues.service.declared_headcounts import CallsChangedError
+from secretariat.features.members.commands import SetHeadcount
+from secretariat.features.members.models import Headcount
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors, read_letter_texts, record_sent_letter
+from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare_with_dues
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    """Brume has 12 employees (600 €), Caillou 9 (300 €), Nacelle 51 (1 200 €)."""
+    return prepare_with_dues(app)
+
+
+def note(app: Application, party_id: int, count: int) -> DueHeadcountRow:
+    app.dues.record_headcounts(RecordHeadcounts(counts={party_id: count}))
+    return row_of(app, party_id)
+
+
+def row_of(app: Application, party_id: int) -> DueHeadcountRow:
+    return next(row for row in app.dues.headcount_detail().rows if row.id == party_id)
+
+
+def correction(app: Application, *rows: DueHeadcountRow) -> AdjustDuesToHeadcounts:
+    return AdjustDuesToHeadcounts(
+        changes={row.due_id: row.change for row in rows or app.dues.headcount_detail().to_correct}
+    )
+
+
+def pay(app: Application, party_id: int, amount: int) -> None:
+    app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=date(2027, 2, 1), amount=Decimal(amount)))
+
+
+def test_no_answer_is_not_the_same_headcount(app: Application, members: dict[str, int]) -> None:
+    assert_undoable(app, lambda: note(app, members["Brume"], 12))
+    assert [row.outcome for row in app.dues.headcount_detail().rows] == [
+        HeadcountOutcome.SAME,
+        HeadcountOutcome.SILENT,
+        HeadcountOutcome.SILENT,
+    ]
+    assert app.members.member(members["Brume"]).headcounts[0].counted_on == date(2027, 1, 1)
+    tally = app.dues.headcount_tally()
+    assert (tally.asked_count, tally.silent_count, tally.to_correct.count) == (3, 2, 0)
+
+
+def test_an_answer_counts_also_where_a_later_headcount_was_known(app: Application, members: dict[str, int]) -> None:
+    app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=13, counted_on=date(2027, 4, 1)))
+    assert note(app, members["Brume"], 30).declared == 30
+
+
+def test_a_headcount_below_nothing_is_refused() -> None:
+    with pytest.raises(ValidationError):
+        RecordHeadcounts(counts={1: -1})
+
+
+def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
+    app: Application, members: dict[str, int]
+) -> None:
+    """DUES-06: the due stayed as it was, and nothing said so."""
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=60, counted_on=app.today))
+    assert "La tranche change : 1 200,00 € au lieu de 600,00 € pour 2027." in flat(" ".join(heard[-1].notices))
+    assert app.dues.headcount_tally().to_correct.amount == 600
+    note(app, members["Caillou"], 30)
+    assert not heard[-1].notices
+
+
+def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application, members: dict[str, int]) -> None:
+    """DUES-06."""
+    pay(app, members["Caillou"], 300)
+    pay(app, members["Nacelle"], 1200)
+    counts = {members["Brume"]: 60, members["Caillou"]: 10, members["Nacelle"]: 50}
+    app.dues.record_headcounts(RecordHeadcounts(counts=counts))
+    detail, eve = app.dues.headcount_detail(), app.today - timedelta(days=1)
+    assert [(row.outcome, row.change) for row in detail.rows] == [
+        (HeadcountOutcome.AMEND, 600),
+        (HeadcountOutcome.COMPLEMENT, 300),
+        (HeadcountOutcome.CREDIT, -300),
+    ]
+    before = app.dues.campaign_detail(on=eve).figures
+    assert_undoable(app, lambda: app.dues.correct_calls(correction(app)))
+    after = app.dues.campaign_detail()
+    assert [(row.reference[-1], row.bracket, row.headcount, row.called, row.balance) for row in after.rows] == [
+        ("1", "51+", 60, 1200, 1200),
+        ("2", "10-25", 10, 600, 300),
+        ("3", "26-50", 50, 900, 0),
+    ]
+    assert after.figures.called.amount == detail.called + 600
+    assert app.dues.payment_draft(members["Nacelle"]).credit == 300
+    assert app.dues.campaign_detail(on=eve).figures == before
+    assert [(row.outcome, row.known) for row in app.dues.headcount_detail().rows] == [
+        (HeadcountOutcome.CORRECTED, 12),
+        (HeadcountOutcome.CORRECTED, 9),
+        (HeadcountOutcome.CORRECTED, 51),
+    ]
+
+
+def test_who_had_paid_is_not_late_for_a_complement_before_thirty_days(
+    app: Application, members: dict[str, int]
+) -> None:
+    pay(app, members["Caillou"], 300)
+    pay(app, members["Brume"], 100)
+    app.dues.correct_calls(correction(app, note(app, members["Caillou"], 10), note(app, members["Brume"], 30)))
+    term = app.today + timedelta(days=30)
+    assert app.dues.dues_status(members["Caillou"], term).is_up_to_date
+    assert app.dues.dues_status(members["Caillou"], term + timedelta(days=1)).standing is DuesStatus.LATE
+    assert app.dues.member_dues(members["Brume"])[0].overdue == 500
+
+
+def test_a_call_is_corrected_by_what_was_shown_or_not_at_all(app: Application, members: dict[str, int]) -> None:
+    shown = correction(app, note(app, members["Brume"], 30), note(app, members["Caillou"], 10))
+    note(app, members["Brume"], 60)
+    with pytest.raises(CallsChangedError):
+        app.dues.correct_calls(shown)
+    assert app.dues.campaign_detail().figures.called.amount == 2100
+    app.dues.correct_calls(shown := correction(app))
+    with pytest.raises(CallsChangedError):
+        app.dues.correct_calls(shown)
+
+
+def test_a_correction_is_undone_until_one_of_its_calls_is_paid(app: Application, members: dict[str, int]) -> None:
+    app.dues.correct_calls(correction(app, note(app, members["Brume"], 30)))
+    entry = app.history(limit=1)[0]
+    assert flat(entry.label) == "Appel d’Atelier Brume corrigé, +300,00 €"
+    pay(app, members["Brume"], 900)
+    with pytest.raises(UserError):
+        app.undo(entry.id)
+
+
+def test_a_wrong_answer_is_corrected_back_with_its_tax(app: Application, members: dict[str, int]) -> None:
+    (due,) = app.dues.member_dues(members["Brume"])
+    app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
+    for count, amount in ((60, 1440), (12, 720)):
+        app.dues.correct_calls(correction(app, note(app, members["Brume"], count)))
+        assert app.dues.member_dues(members["Brume"])[0].called == amount
+
+
+def test_a_due_that_was_changed_by_hand_is_corrected_only_by_itself(app: Application, members: dict[str, int]) -> None:
+    (due,) = app.dues.member_dues(members["Brume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="Geste"))
+    row = note(app, members["Brume"], 30)
+    assert (row.outcome, app.dues.headcount_detail().to_correct) == (HeadcountOutcome.BY_HAND, ())
+    app.dues.correct_calls(correction(app, row))
+    assert app.dues.member_dues(members["Brume"])[0].called == 800
+
+
+def test_an_invoiced_due_is_shown_and_not_corrected(app: Application) -> None:
+    party_id = create_debtors(app)["Écume"]
+    app.dues.issue_invoices(IssueInvoices(due_ids=(app.dues.member_dues(party_id)[0].id,), taxation=Taxation.OUTSIDE))
+    row = note(app, party_id, 30)
+    assert row.outcome is HeadcountOutcome.INVOICED
+    with pytest.raises(CallsChangedError):
+        app.dues.correct_calls(correction(app, row))
+
+
+def test_in_a_closed_year_a_headcount_serves_for_the_next_call(app: Application, members: dict[str, int]) -> None:
+    campaign = app.dues.campaign_detail().campaigns[0]
+    app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
+    row = note(app, members["Brume"], 30)
+    assert row.outcome is HeadcountOutcome.NEXT_CALL
+    with pytest.raises(YearClosedError):
+        app.dues.correct_calls(correction(app, row))
+    app.dues.call_dues(build_dues_call(campaign.scale_id, year=2028, called_on=app.today))
+    assert app.dues.member_dues(members["Brume"])[0].called == 900
+
+
+def test_a_sheet_gives_who_is_certain_and_lists_the_others(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    for _twice in range(2):
+        add_member(app, "Jumelle")
+    (file := tmp_path / "a.csv").write_text(
+        "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Jumelle;4\n;Inconnue;5\n0001;Nacelle;6\n"
+        ";Nacelle;beaucoup\n;Doyenne;1\n;Doyenne;2\n;Nacelle;\n",
+        encoding="utf-8",
+    )
+    answers = app.dues.read_headcount_file(file)
+    assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
+    assert [warning[:14] for warning in answers.warnings] == ["Pas un nombre ", "Donné deux foi"]
+    assert [(row.name, row.declared) for row in answers.unknown] == [
+        ("Jumelle", 4),
+        ("Inconnue", 5),
+        ("Nacelle", 6),
+        ("Nacelle · beaucoup", None),
+        ("Doyenne", 1),
+        ("Doyenne", 2),
+    ]
+    file.write_text("Nacelle;40\n0001;14\n", encoding="utf-8")
+    assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 40, members["Brume"]: 14}
+    file.write_text("Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n", encoding="utf-8")
+    assert app.dues.read_headcount_file(file).counts == {members["Nacelle"]: 41}
+
+
+@pytest.mark.parametrize(
+    "content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n", "Nom;Effectif\nNacelle;\n"]
+)
+def test_a_sheet_that_gives_no_answer_says_what_it_lacks(app: Application, tmp_path: Path, content: str) -> None:
+    (file := tmp_path / "a.csv").write_text(content, encoding="utf-8")
+    with pytest.raises(NoHeadcountsError):
+        app.dues.read_headcount_file(file)
+
+
+def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) -> None:
+    members = create_debtors(app)
+    with app.store.write("Sample") as unit:
+        for headcount in unit.session.query(Headcount).all():
+            headcount.counted_on = date(2026, 1, 1)
+    campaign_id = app.dues.campaign_detail().campaigns[0].id
+    record_sent_letter(
+        app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign", about_id=campaign_id
+    )
+    letters = app.dues_letters.prepare_headcount_requests()
+    assert members["Awa"] not in {addressee.party_id for addressee in letters.addressees}
+    assert addressee(letters, members["Nuage"]).exclusion_reason is not None
+    for text in read_letter_texts(letters, members["Horizon"]):
+        assert "votre effectif au 1er janvier 2027, même s’il n’a pas changé" in text
+        assert "salariés au 1er janvier 2027" in text
+    note(app, members["Horizon"], 12)
+    assert members["Horizon"] not in {
+        addressee.party_id for addressee in app.dues_letters.prepare_headcount_requests().addressees
+    }
+
+
+def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Application) -> None:
+    members = create_debtors(app)
+    more, fewer = members["Horizon"], members["Écume"]
+    pay(app, more, 1200)
+    pay(app, fewer, 600)
+    app.dues.correct_calls(correction(app, note(app, more, 30), note(app, fewer, 3)))
+    letters = app.dues_letters.prepare_corrections()
+    for text in read_letter_texts(letters, more):
+        assert "est donc de 900,00 €, au lieu de 600,00 €" in text
+        assert "Il reste 300,00 € à régler, au plus tard le 1er juillet 2027." in text
+    for text in read_letter_texts(letters, fewer):
+        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de plus que ce qui est dû" in text
+        assert "IBAN" not in text
+    record_sent_letter(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
+    assert [
+        addressee.party_id
+        for addressee in app.dues_letters.prepare_corrections().addressees
+        if addressee.exclusion_reason is None
+    ] == [fewer]
+
+
+@pytest.mark.parametrize("way", ["headcount", "amount", "line"])
+def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, int], way: str) -> None:
+    paid = RecordPayment(party_id=members["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(610), keep_credit=True)
+    app.dues.record_payment(paid)
+    row = note(app, members["Caillou"], 12)
+    (due,) = (due for due in app.dues.campaign_detail().rows if due.id == row.due_id)
+    which: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
+    assert_undoable(
+        app,
+        {
+            "headcount": lambda: app.dues.correct_calls(correction(app)),
+            "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
+            "line": lambda: app.dues.add_due_lines(
+                AddDueLines(**which, amounts={DueLineKind.COMPLEMENT: Decimal(300)})
+            ),
+        }[way],
+    )
+    assert (due.id in [debt.id for debt in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)
+
+
+def test_reminders_say_that_no_call_was_written(app: Application, members: dict[str, int]) -> None:
+    assert app.dues_letters.prepare_reminders().subtitle.startswith("Aucun appel 2027")

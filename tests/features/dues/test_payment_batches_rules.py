@@ -1,0 +1,98 @@
+"""What a payment is expected to be, what the adding machine says of a pile, and its total in words."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.core import amount_in_words
+from secretariat.core.amount_in_words import spell_amount
+from secretariat.core.money import EUR, XPF
+from secretariat.features.dues.rules.expected_payment_and_batch_total import (
+    ControlTotalStatus,
+    compare_control_total,
+    compute_expected_amounts,
+)
+from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from tests.helpers.rules.dues_allocation import charge
+
+TODAY = date(2027, 6, 1)
+
+
+def test_all_that_is_late_or_due_today_is_expected_and_nothing_that_is_to_come() -> None:
+    dues = [charge(1, 30_000, 10_000), charge(2, 60_000, due_on=TODAY), charge(3, 90_000, due_on=date(2028, 2, 28))]
+    assert compute_expected_amounts(dues, {}, TODAY) == {1: 200, 2: 600}
+    assert compute_expected_amounts(dues[2:], {}, TODAY) == {3: 900}
+    assert compute_expected_amounts([], {}, TODAY) == {}
+
+
+def test_where_nothing_is_late_the_next_instalment_is_expected() -> None:
+    parts = [ScheduledInstalment(due_on=date(2027, month, 15), amount=Decimal(200)) for month in (5, 7, 9)]
+    assert compute_expected_amounts([charge(1, 60_000, 20_000)], {1: parts}, TODAY) == {1: 200}
+
+
+@pytest.mark.parametrize(
+    ("total", "typing", "expected"),
+    [
+        (1400, None, ControlTotalStatus.RIGHT),
+        (1700, 300, ControlTotalStatus.RIGHT_NEXT),
+        (3000, None, ControlTotalStatus.UNDER_WAY),
+        (1100, None, ControlTotalStatus.TWICE),
+        (1670, None, ControlTotalStatus.SWAPPED),
+        (1130, None, ControlTotalStatus.SWAPPED),
+        (1412, None, ControlTotalStatus.GAP),
+        (1412, 300, ControlTotalStatus.UNDER_WAY),
+    ],
+)
+def test_a_difference_with_the_adding_machine_is_explained(
+    total: int, typing: int | None, expected: ControlTotalStatus
+) -> None:
+    assert (
+        compare_control_total(Decimal(total), [Decimal(300), Decimal(1100)], Decimal(typing) if typing else None)
+        is expected
+    )
+
+
+@pytest.mark.parametrize(
+    ("amount", "words"),
+    [
+        ("835.50", "huit cent trente-cinq euros et cinquante centimes"),  # TV-COT-05
+        ("1", "un euro"),
+        ("0.01", "zéro euro et un centime"),
+        ("17", "dix-sept euros"),
+        ("21", "vingt et un euros"),
+        ("71", "soixante et onze euros"),
+        ("77", "soixante-dix-sept euros"),
+        ("80", "quatre-vingts euros"),
+        ("81", "quatre-vingt-un euros"),
+        ("91", "quatre-vingt-onze euros"),
+        ("100", "cent euros"),
+        ("200", "deux cents euros"),
+        ("201", "deux cent un euros"),
+        ("1000", "mille euros"),
+        ("3900", "trois mille neuf cents euros"),
+        ("80000", "quatre-vingt mille euros"),
+        ("200000", "deux cent mille euros"),
+        ("280080", "deux cent quatre-vingt mille quatre-vingts euros"),
+        ("1000000", "un million d’euros"),
+        ("200000001", "deux cents millions un euros"),
+    ],
+)
+def test_an_amount_is_written_in_french_words(amount: str, words: str) -> None:
+    assert spell_amount(Decimal(amount), EUR) == words
+
+
+def test_francs_have_their_words_and_english_has_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert spell_amount(Decimal(57_279), XPF) == "cinquante-sept mille deux cent soixante-dix-neuf francs CFP"
+    assert spell_amount(Decimal(2_000_000), XPF) == "deux millions de francs CFP"
+    monkeypatch.setattr(amount_in_words, "get_language", lambda: "en")
+    assert spell_amount(Decimal("835.50"), EUR) == "eight hundred thirty-five euros and fifty cents"
+
+
+@given(st.sets(st.integers(0, 10**12), min_size=2, max_size=20))
+def test_no_two_amounts_have_the_same_words(cents: set[int]) -> None:
+    assert len({spell_amount(Decimal(amount).scaleb(-2), EUR) for amount in cents}) == len(cents)

@@ -1,0 +1,171 @@
+"""The reductions of a scale: kept with it, tried beforehand, applied to calls, named on the call and the invoice."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.money import EUR
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.dues.commands import (
+    DeleteScale,
+    IssueInvoices,
+    LinkScaleResolution,
+    RecordPayment,
+    SaveScale,
+    SimulateScale,
+)
+from secretariat.features.dues.documents.scale_handout import build_scale_handout
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules import State
+from secretariat.pdf.letterhead_document_with_tables import write_table_document
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
+from tests.helpers.services.dues_sample import (
+    COMPANIES,
+    add_member,
+    build_brackets,
+    build_dues_call,
+    prepare,
+    prepare_with_dues,
+)
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)
+GROUP = Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30)
+FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
+
+
+def scale(*rules: Reduction, year: int = 2027, lines: tuple[ScaleLineRow, ...] = build_brackets()) -> SaveScale:
+    return SaveScale(name=f"Barème {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
+
+
+def know(app: Application, party_id: int, **facts: object) -> None:
+    with app.store.write("Sample") as unit:
+        for name, value in facts.items():
+            setattr(unit.get(Party, party_id), name, value)
+
+
+def test_rules_are_kept_and_deleted_with_their_scale(app: Application) -> None:
+    prepare(app)
+    rules = (YOUNG, replace(GROUP, is_applied=False))
+    scale_id = assert_undoable(app, lambda: app.dues.save_scale(scale(*rules)))
+    assert_undoable(app, lambda: app.dues.link_scale_resolution(LinkScaleResolution(id=scale_id, resolution_id=7)))
+    (row,) = app.dues.scale_detail().scales
+    assert (row.reductions, row.resolution_id) == (rules, 7)
+    assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=row.id, version=row.version)))
+
+
+@pytest.mark.parametrize(
+    "second", [replace(GROUP, percent=0), replace(GROUP, percent=101), replace(GROUP, parameter=1), YOUNG]
+)
+def test_a_rule_that_cannot_be_or_is_there_twice_is_refused_beside_it(second: Reduction) -> None:
+    with pytest.raises(ValidationError) as refused:
+        scale(YOUNG, second)
+    assert list(refused.value.errors) == ["reductions.1"]
+
+
+def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) -> None:
+    members = prepare(app)
+    know(app, members["Brume"], founded_on=date(2025, 6, 1), parent_id=members["Caillou"])
+    know(app, members["Nacelle"], parent_id=members["Caillou"])
+    command = scale(GROUP, YOUNG)
+    tried = app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast
+    call = build_dues_call(app.dues.save_scale(command))
+    preview = app.dues.preview_campaign(call)
+    assert_undoable(app, lambda: app.dues.call_dues(call))
+    detail = app.dues.campaign_detail()
+    assert [(row.called, flat(row.reduction)) for row in detail.rows] == [
+        (300, "Créée il y a moins de 3 ans, −50 %"),
+        (210, "Groupe, dès la 2e société, −30 %"),
+        (840, "Groupe, dès la 2e société, −30 %"),
+    ]
+    assert tried.total.after == preview.total == detail.figures.called.amount == 1350
+    assert (preview.reductions.count, preview.reductions.amount, tried.former) == (3, 750, None)
+
+
+@pytest.mark.parametrize(("code", "amount", "owed"), [("EUR", 250, "114.58"), ("XPF", 50_000, "22917")])
+def test_prorata_and_reduction_are_rounded_once(app: Application, code: str, amount: int, owed: str) -> None:
+    """TV-COT-02: half of 229,17 € would be 114,59 €."""
+    prepare(app, currency=code)
+    new, back = (add_member(app, name, joined_on=date(2027, 2, 15)) for name in ("Nouvelle", "Revenue"))
+    with app.store.write("Sample") as unit:
+        unit.add(Membership(party_id=back, category_id=COMPANIES, joined_on=date(2019, 1, 1), state=State.RESIGNED))
+    scale_id = app.dues.save_scale(scale(FIRST, lines=(ScaleLineRow(category_id=COMPANIES, amount=Decimal(amount)),)))
+    app.dues.call_dues(build_dues_call(scale_id, prorata=Prorata.MONTH, called_on=date(2027, 3, 1)))
+    assert app.dues.member_dues(new)[0].called == Decimal(owed)
+    assert not app.dues.member_dues(back)[0].reduction
+
+
+def test_two_years_paid_beforehand_pay_both_at_the_reduced_price(app: Application) -> None:
+    members = prepare(app)
+    app.dues.record_payment(
+        RecordPayment(party_id=members["Brume"], paid_on=date(2027, 1, 2), amount=Decimal(1080), keep_credit=True)
+    )
+    scale_id = app.dues.save_scale(scale(Reduction(kind=ReductionKind.AHEAD, parameter=2, percent=10)))
+    for year in (2027, 2028, 2029):
+        app.dues.call_dues(build_dues_call(scale_id, year=year))
+    assert [(due.called, due.paid) for due in app.dues.member_dues(members["Brume"])] == [
+        (600, 0),
+        (540, 540),
+        (540, 540),
+    ]
+
+
+def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
+    young = create_debtors(app)["Écume"]
+    know(app, young, founded_on=date(2026, 6, 1))
+    app.dues.call_dues(build_dues_call(app.dues.save_scale(scale(YOUNG, year=2028)), year=2028))
+    for text in read_letter_texts(app.dues_letters.prepare_calls(2028), young):
+        assert "300,00 €, pour un effectif déclaré de 12 salariés, après la réduction « Créée il y a moins" in text
+    due_ids = (app.dues.member_dues(young)[0].id,)
+    issued = app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
+    assert (
+        "Créée il y a moins de 3 ans, −50 % 1 −300,00 €"
+        in read_letter_texts(app.dues_letters.prepare_invoices(issued), young)[0]
+    )
+
+
+def test_a_scale_is_held_against_the_one_before_and_one_that_served_says_what_it_brought(app: Application) -> None:
+    members = prepare_with_dues(app)
+    app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=date(2027, 3, 1), amount=Decimal(600)))
+    dearer = tuple(replace(line, amount=line.amount + 10) for line in build_brackets())
+    detail = app.dues.simulate_scale(copy_fields(SimulateScale, scale(year=2028, lines=dearer)))
+    forecast = detail.forecast
+    assert forecast.former is not None
+    assert (forecast.former.label, forecast.tariff.label, forecast.total.change) == ("2027", "2028", 30)
+    assert (detail.served, detail.silent_count) == ((), 3)
+    (served,) = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0])).served
+    assert (served.label, served.called, served.received) == ("2027", 2100, 600)
+
+
+def test_the_page_for_the_assembly_is_one_and_names_nobody(app: Application, tmp_path: Path) -> None:
+    know(app, prepare_with_dues(app)["Brume"], founded_on=date(2026, 6, 1))
+    command = replace(scale(YOUNG, GROUP, year=2028), prorata=Prorata.MONTH)
+    forecast, head = (
+        app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast,
+        build_letterhead(app.association.detail(), None),
+    )
+    assert (
+        write_table_document(tmp_path / "a.pdf", build_scale_handout(head, command, forecast, EUR, app.today, "")) == 1
+    )
+    text = flat(extract_pdf_text((tmp_path / "a.pdf").read_bytes()))
+    assert "3 adhérents 2 100,00 € 1 800,00 €" in text
+    assert "−300,00 € par rapport à 2027, soit −14,3 %" in text
+    assert "adhésion le 1er juillet 2028 150,00 €" in text
+    assert "La date de création de 2 adhérents n’est pas connue" in text
+    assert not [name for name in ("Brume", "Caillou", "Nacelle") if name in text]

@@ -1,0 +1,147 @@
+"""Money that goes back is an event of its day: a part of a credit, and a cheque on the very day of its slip."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import StaleRecordError, UserError, ValidationError
+from secretariat.features.accounting.rules import PeriodLockedError
+from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.dues.commands import (
+    AdjustDue,
+    AllocatePaymentCredit,
+    CancelPayment,
+    CorrectPayment,
+    RecordPayment,
+)
+from secretariat.features.dues.documents import build_payments_table
+from secretariat.features.dues.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
+from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
+from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.services.refunds import APRIL, MARCH, MAY, moves, overpaid, refund
+from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.both_databases
+
+
+def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(app: Application) -> None:
+    members, days = overpaid(app), (MARCH, APRIL, app.today)
+    owed = [app.dues.debts(day) for day in days]
+    assert_undoable(app, lambda: app.dues.refund_credit(refund(app, 200)))
+    (row,) = app.dues.payments()
+    assert (row.amount, row.received, row.credit) == (580, 380, 80)
+    assert app.dues.payment_draft(members["Caillou"]).credit == 80
+    assert [app.dues.debts(day) for day in days] == owed
+    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -200)]
+    assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280), (APRIL, 200)]
+    assert sum(line.amount for line in app.accounting.accounts(YEAR).payments) == 380
+    receipt = build_payments_table([row], "EUR")
+    assert (receipt.rows[1][3], receipt.rows[1][4][1:7], receipt.total[4][:6]) == ("Remboursé", "200,00", "380,00")
+
+
+def test_a_refund_leaves_by_its_own_means_and_the_deposit_slip_stays_whole(app: Application) -> None:
+    overpaid(app, method=PaymentMethod.CHEQUE)
+    app.dues.refund_credit(refund(app, 280, MARCH, method=PaymentMethod.CASH))
+    app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
+    assert (moves(app, LedgerAccount.CASH), moves(app, LedgerAccount.BANK)) == ([(MARCH, -280)], [(app.today, 580)])
+    assert moves(app, LedgerAccount.CHEQUES) == [(MARCH, 580), (app.today, -580)]
+
+
+@pytest.mark.parametrize(
+    ("amount", "on", "field"),
+    [
+        (281, APRIL, "amount"),
+        (0, APRIL, "amount"),
+        ("0.5", APRIL, "amount"),
+        (10, date(2027, 2, 28), "refunded_on"),
+        (10, date(2028, 1, 1), "refunded_on"),
+    ],
+)
+def test_what_cannot_have_been_refunded_is_refused_at_its_field(
+    app: Application, amount: object, on: date, field: str
+) -> None:
+    overpaid(app, "XPF")
+    before = dump_tables(app.store)
+    with pytest.raises(ValidationError) as refused:
+        app.dues.refund_credit(refund(app, amount, on))
+    assert (list(refused.value.errors), dump_tables(app.store)) == ([field], before)
+
+
+def test_a_refund_is_noted_by_one_seat_and_holds_its_payment_until_taken_away(app: Application) -> None:
+    members = overpaid(app)
+    refund_id = app.dues.refund_credit(command := refund(app, 100))
+    with other_workstation(app) as other, pytest.raises(StaleRecordError):
+        other.dues.refund_credit(command)
+    (row,) = app.dues.payments()
+    other = RecordPayment(party_id=members["Caillou"], paid_on=MARCH, amount=Decimal(300))
+    for refused in (
+        lambda: app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Erreur")),
+        lambda: app.dues.correct_payment(CorrectPayment(id=row.id, version=row.version, payment=other)),
+        lambda: app.dues.withdraw_payment(row.id),
+    ):
+        with pytest.raises(PartlyRefundedError):
+            refused()
+    app.dues.withdraw_refund(refund_id)
+    assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280)]
+    (row,), (due,) = app.dues.payments(), app.dues.member_dues(members["Brume"])
+    app.dues.allocate_payment_credit(
+        AllocatePaymentCredit(id=row.id, version=row.version, allocation={due.id: Decimal(250)})
+    )
+    assert (app.dues.payments()[0].credit, app.dues.member_dues(members["Brume"])[0].paid) == (30, 250)
+
+
+def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app: Application) -> None:
+    member = prepare_with_dues(app)["Brume"]
+    pay(app, member, 600, MARCH)
+    (due,) = app.dues.member_dues(member)
+    lowered = AdjustDue(id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True)
+    assert_undoable(app, lambda: app.dues.adjust_due(lowered))
+    app.dues.refund_credit(refund(app, 150, app.today))
+    assert (app.dues.member_dues(member)[0].balance, app.dues.member_dues(member, MAY)[0].paid) == (0, 600)
+    assert moves(app, LedgerAccount.BANK) == [(MARCH, 600), (app.today, -150)]
+
+
+def test_a_refund_that_the_bank_shows_is_neither_taken_away_nor_undone(app: Application) -> None:
+    overpaid(app)
+    refund_id = app.dues.refund_credit(refund(app, 100))
+    entry = app.history(limit=1)[0].id
+    match_bank_line(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, refund_id=refund_id)
+    for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.undo(entry)):
+        with pytest.raises(UserError):
+            refused()
+    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -100)]
+
+
+def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:
+    overpaid(app)
+    refund_id = app.dues.refund_credit(refund(app, 100))
+    app.accounting.lock(MAY)
+    for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.dues.refund_credit(refund(app, 5, MAY))):
+        with pytest.raises(PeriodLockedError):
+            refused()
+    app.dues.refund_credit(refund(app, 180, app.today))
+    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -100), (app.today, -180)]
+
+
+@pytest.mark.parametrize(("paid_on", "ended_on"), [(MAY, MAY), (MARCH, MAY), (MARCH, APRIL)])
+@pytest.mark.parametrize("ending", [PaymentReversal.BOUNCED, None])
+def test_a_cheque_that_comes_back_by_the_day_of_its_deposit_slip_leaves_the_deposit_slip_whole(
+    app: Application, clock: FixedClock, paid_on: date, ended_on: date, ending: PaymentReversal | None
+) -> None:
+    members = prepare_with_dues(app)
+    set_clock_date(clock, MAY)
+    ids = [pay(app, members[name], 300, paid_on, method=PaymentMethod.CHEQUE) for name in ("Brume", "Caillou")]
+    app.dues.create_deposit_slip(ids)
+    row = app.dues.payments()[0]
+    command = CancelPayment(id=row.id, version=row.version, reason="Sans provision", ended_on=ended_on)
+    app.dues.cancel_payment(replace(command, ending=ending))
+    assert sorted(moves(app, LedgerAccount.BANK)) == [(MAY, -300), (MAY, 600)]
+    assert sum(amount for _on, amount in moves(app, LedgerAccount.CHEQUES)) == 0

@@ -1,0 +1,319 @@
+"""« À encaisser » on the demonstration: who owes over all years, and what is done about each."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+from PySide6.QtWidgets import QPushButton
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.routes import LateDuesRoute, PaymentsRoute
+from secretariat.features.dues.commands import (
+    CallDues,
+    CancelDue,
+    CancelPayment,
+    IssueInvoices,
+    RecordPayment,
+    SetDueFollowUp,
+)
+from secretariat.features.dues.rows.debt_collection import CollectionStatus
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
+from secretariat.features.dues.ui.debts_view import DebtsView
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.members.rules import Channel
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.fixture
+def view(opened: MainWindow, hands: SimulatedUser) -> DebtsView:
+    opened.go_to(LateDuesRoute())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    return page.debts
+
+
+def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: MainWindow, hands: SimulatedUser) -> None:
+    dues = get_app(opened).dues
+    dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(opened).today))
+    opened.show_tab("dues")
+    hands.wait(200)
+    page, owed = opened.current_page(), get_app(opened).dues.debts()
+    assert isinstance(page, DuesPage)
+    view = page.debts
+    rows, total = view.list.model.shown_rows(), format_money(sum(due.balance for due in owed), "EUR")
+    assert view.isVisible()
+    assert len({due.year for due in owed}) > 1
+    assert view.card.title.text() == f"{len({due.party_id for due in owed})} adhérents doivent {total}"
+    assert [row.since for row in rows] == sorted(row.since for row in rows)
+    assert view.inspector.name.text() == rows[0].name
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+
+
+def test_the_button_counts_those_whom_the_desk_then_writes_to(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    app = get_app(opened)
+    first, second = (row.dues[0] for row in view.list.model.shown_rows()[:2])
+    app.dues.set_due_follow_up(SetDueFollowUp(id=first.id, version=first.version, is_disputed=True))
+    app.dues.set_due_follow_up(
+        SetDueFollowUp(id=second.id, version=second.version, promised_on=app.today + timedelta(days=9))
+    )
+    hands.wait(200)
+    hands.click(view.card.left_out_link)
+    cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
+    assert (cell_texts[0], cell_texts[1][:9]) == ("Litige", "Promis le")
+    wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
+    assert view.card.remind.text() == f"Relancer {len(wanted)}"
+    hands.click(view.card.remind)
+    hands.wait(200)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert {recipient.id for recipient in composer.recipients.selected()} == wanted
+
+
+def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    app, row = get_app(opened), view.list.table.current_row()
+    before = len(app.dues.payments())
+    hands.press("Return")
+    hands.press_twice("Ctrl+Return")
+    hands.wait(200)
+    assert [payment.amount for payment in app.dues.payments_for(row.id)[:1]] == [row.owed]
+    assert len(app.dues.payments()) == before + 1
+    assert row.id not in {debt.id for debt in view.list.model.rows}
+    assert (view.inspector.isVisible(), view.list.table.hasFocus()) == (True, True)
+
+
+def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_ended(
+    hands: SimulatedUser, view: DebtsView
+) -> None:
+    row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
+
+    def choose(text: str) -> None:
+        view.list.table.select_id(row.id)
+        menu = view.build_row_menu(view.list.table.current_row())
+        next(action for action in menu.actions() if action.text() == text).trigger()
+        hands.wait(200)
+
+    choose("Échéancier…")
+    hands.type("4")
+    hands.press("Ctrl+Return")
+    now = next(debt for debt in view.list.model.rows if debt.id == row.id)
+    assert (now.owed, now.late, len(now.dues[0].instalments), now.collection_status) == (
+        row.owed,
+        0,
+        4,
+        CollectionStatus.TO_COME,
+    )
+    assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à régler")
+    choose("Mettre fin à l’échéancier")
+    assert next(debt.late for debt in view.list.model.rows if debt.id == row.id) == row.owed
+
+
+def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_back(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    row, day = view.list.table.current_row(), get_app(opened).today + timedelta(days=9)
+    hands.click(
+        next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter un échange")
+    )
+    hands.type("Le comptable revient lundi")
+    hands.press("Tab")
+    hands.type(f"{day:%d/%m/%Y}")
+    hands.press_twice("Ctrl+Return")
+    hands.wait(200)
+    assert [note.text for note in get_app(opened).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
+    assert view.list.table.current_row().held == ReminderHold(ReminderHoldReason.PROMISED, day)
+    assert "Le comptable revient lundi, Promis le" in view.inspector.history._paint.accessibleName()
+    assert view.list.table.hasFocus()
+
+
+def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: SimulatedUser, view: DebtsView) -> None:
+    app = get_app(opened)
+    for due in app.dues.debts():
+        if due.paid:
+            paid = {"amount": due.balance, "paid_on": app.today, "method": PaymentMethod.CASH}
+            app.dues.record_payment(RecordPayment(party_id=due.party_id, allocation={due.id: due.balance}, **paid))
+        else:
+            app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
+    hands.wait(200)
+    assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est réglé")
+
+
+def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_paid(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    row = view.list.table.current_row()
+    hands.type(row.dues[0].reference, into=view.list.search)
+    hands.wait(200)
+    view.list.table.select_id(row.id)
+    hands.click(view.card.pay)
+    hands.type(row.name)
+    hands.press("Return", "Ctrl+Return")
+    assert get_app(opened).dues.payments()[0].party_id == row.id
+    opened.current_page().tabs.choose("debts")  # type: ignore[attr-defined]
+    hands.wait(200)
+    assert not view.list.model.shown_rows()
+    assert not view.inspector.pay.isVisible()
+
+
+def _remind(app: Application, party_id: int, *channels: Channel) -> int:
+    """Write the reminder of one member; its mailing."""
+    text = app.dues_letters.prepare_reminders([party_id])
+    return int(app.queue_mailing(text, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
+
+
+def _answer(app: Application, state: MessageState, reply: str) -> None:
+    due = app.outbox.claim_next_email("a@asso.example")
+    assert due is not None
+    app.outbox.record_outcome(due.number, state, reply)
+
+
+def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(opened: MainWindow) -> None:
+    app = get_app(opened)
+    row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
+    mailing = _remind(app, row.id, Channel.EMAIL, Channel.PAPER)
+    _answer(app, MessageState.ACCEPTED, "250 ok")
+    app.outbox.mark_sent(mailing)
+    assert [debt.reminded for debt in app.dues.debts_detail().rows if debt.id == row.id] == [(app.today,)]
+
+
+@pytest.mark.parametrize("since", ["paid", "reminded"])
+def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: MainWindow, since: str) -> None:
+    app = get_app(opened)
+    row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
+    (refused,) = app.outbox.messages(_remind(app, row.id, Channel.EMAIL))
+    _answer(app, MessageState.REFUSED, "550 5.1.1 unknown")
+    if since == "paid":
+        paid = RecordPayment(party_id=row.id, amount=row.owed, paid_on=app.today, method=PaymentMethod.CASH)
+        app.dues.record_payment(paid)
+    else:
+        _remind(app, row.id, Channel.PAPER)
+    with pytest.raises(UserError, match="depuis"):
+        app.outbox.resend([refused.id], by_post=True)
+
+
+def test_the_tab_counts_who_owes_whichever_part_is_shown(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    page, rows = opened.current_page(), view.list.model.shown_rows()
+    assert isinstance(page, DuesPage)
+    page.tabs.choose("scale")
+    hands.wait(200)
+    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows)}"
+    for due in rows[0].dues:
+        get_app(opened).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
+    hands.wait(200)
+    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows) - 1}"
+
+
+def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.show_tab("members")
+    hands.wait(200)
+    page, late = opened.current_page(), get_app(opened).dues.debts_detail().rows[0]
+    member = next(row for row in get_app(opened).overview.rows() if row.id == late.id)
+    menu = page.actions_.build_menu([member])  # type: ignore[attr-defined]
+    next(action for action in menu.actions() if action.text() == "Relancer").trigger()
+    hands.wait(300)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert list(composer.recipients.all) == [late.id]
+
+
+def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None:
+    menu = view.build_row_menu(next(debt for debt in view.list.model.rows if len(debt.dues) == 1))
+    assert "Émettre la facture…" in [action.text() for action in menu.actions()]
+
+
+def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: SimulatedUser, view: DebtsView) -> None:
+    opened.resize(911, 485)
+    hands.wait(200)
+    view.on_escape()
+    assert not view.inspector.isVisible()
+    hands.press("Alt+Return")
+    assert view.inspector.isVisible()
+
+
+def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settles(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    app, row = get_app(opened), view.list.table.current_row()
+    for payment in app.dues.payments_for(row.id):
+        app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Essai"))
+    opened.resize(911, 485)
+    hands.wait(200)
+    assert view.list.table.select_id(row.id)
+    assert len(view.list.table.current_row().dues) == 3
+    hands.press("Return")
+    hands.wait(200)
+    panel = next(child for child in view.findChildren(PaymentPanel) if child.isVisible())
+    for part in (panel.record, panel.amount, panel.allocation):
+        assert part.visibleRegion().boundingRect() == part.rect()
+
+
+def test_ctrl_n_types_payments_in_a_row_whoever_is_chosen(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    assert view.list.table.current_row() is not None
+    hands.press("Ctrl+N")
+    assert opened.current_page().batch.isVisible()  # type: ignore[attr-defined]
+
+
+def test_payments_are_totalled_by_year(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(PaymentsRoute())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    view, everything = page.payments, get_app(opened).dues.payments()
+    view.year.setFocus()
+    hands.press("Down")
+    latest = [
+        payment for payment in everything if payment.paid_on.year == max(other.paid_on.year for other in everything)
+    ]
+    assert 0 < len(latest) < len(everything)
+    assert {payment.id for payment in view.list.model.shown_rows()} == {debt.id for debt in latest}
+    assert format_money(sum(payment.received for payment in latest), "EUR") in " ".join(view.list.table.notes(latest))
+    opened.go_to(PaymentsRoute())
+    assert view.list.model.shown_count() == len(everything)
+
+
+def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow, hands: SimulatedUser) -> None:
+    row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
+    get_app(opened).dues.issue_invoices(IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation))))
+    hands.wait()
+    next(action for action in view.build_row_menu(row).actions() if action.text().startswith("Imprimer FAC")).trigger()
+    hands.wait(500)
+    preview_shown().close()
+
+
+def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
+    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+) -> None:
+    app, row = get_app(opened), view.list.table.current_row()
+    kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
+    app.dues.record_payment(kept)
+    hands.wait(200)
+    offered = (button for button in view.inspector.findChildren(QPushButton) if button.isVisible())
+    hands.click(next(button for button in offered if button.text().startswith("Utiliser son avoir")))
+    hands.wait(200)
+    assert (view.list.table.current_row().owed, view.list.table.current_row().credit) == (row.owed / 2, 0)

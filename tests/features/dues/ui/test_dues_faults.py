@@ -1,0 +1,207 @@
+"""What a treasurer once met on the pages of dues, and must not meet again."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.routes import LateDuesRoute, MembersRoute, PaymentsRoute, Route
+from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.member_directory.ui.footer_and_empty_state import format_member_totals
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import open_settings
+from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.leaves_home
+
+
+def page_of(opened: MainWindow, hands: SimulatedUser, route: Route) -> Any:
+    opened.go_to(route)
+    hands.wait(200)
+    return opened.current_page()
+
+
+def pay(opened: MainWindow, euros: int, **more: Any) -> int:
+    app = get_app(opened)
+    payer = app.dues.debts()[0].party_id
+    return app.dues.record_payment(RecordPayment(party_id=payer, amount=Decimal(euros), paid_on=app.today, **more))
+
+
+def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    """DUES-04: « Cotisation 2026 » showed the amounts of 2027, and the foot those of no year."""
+    app, page = get_app(opened), page_of(opened, hands, MembersRoute())
+    (column,) = (column for column in page.model.columns if column.key == "dues")
+
+    def read_list() -> object:
+        return [(row.status, column.text(row)) for row in page.model.rows], format_member_totals(page.model.rows, "EUR")
+
+    before, called = read_list(), app.dues.campaign_detail().figures.called.amount
+    app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft(), called_on=app.today))
+    hands.wait(200)
+    assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
+    assert (column.title(), read_list()) == (f"Cotisation {app.today.year}", before)
+    assert f"{format_money(called, 'EUR')} appelés" in format_member_totals(page.model.rows, "EUR")
+
+
+def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-09: it was kept and never seen again. What is exported are the columns of the list."""
+    paid, view = pay(opened, 10, reference="VIR ALIZE 2026"), page_of(opened, hands, PaymentsRoute()).payments
+    hands.type("vir alize", into=view.list.search)
+    hands.wait(300)
+    (row,) = view.list.model.shown_rows()
+    view.list.table.select_id(paid)
+    hands.wait(200)
+    assert "VIR ALIZE 2026" in view.inspector.lines.text()
+    (column,) = (column for column in view.list.table.shown_columns() if column.title() == "Moyen et référence")
+    assert column.text(row) == "Virement · VIR ALIZE 2026"
+    assert [exported.text(row) for exported in column.written] == ["Virement", "", "VIR ALIZE 2026"]
+    opened.resize(1366, 728)
+    hands.wait(200)
+    assert not view.list.table.horizontalScrollBar().maximum()
+
+
+def test_the_panel_of_a_payment_follows_what_is_in_the_file(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-11: it said « Encaissé » of a cancelled payment, and offered to cancel it."""
+    view = page_of(opened, hands, PaymentsRoute()).payments
+    row = view.list.model.shown_rows()[1]
+    view.list.table.select_id(row.id)
+    hands.wait(200)
+    assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Encaissé", True)
+    get_app(opened).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
+    hands.wait(200)
+    assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Annulé", False)
+
+
+@pytest.mark.parametrize(("route", "part"), [(PaymentsRoute(), "payments"), (LateDuesRoute(), "debts")])
+def test_a_panel_is_never_about_a_line_that_the_search_left_out(
+    opened: MainWindow, hands: SimulatedUser, route: Route, part: str
+) -> None:
+    """It kept another payment in sight, with the button that cancels it."""
+    view = getattr(page_of(opened, hands, route), part)
+    first = view.list.model.shown_rows()[0]
+    other = next(row for row in view.list.model.shown_rows() if row.name != first.name)
+    view.list.table.select_id(first.id)
+    hands.type(other.name, into=view.list.search)
+    hands.wait(300)
+    assert (view.inspector.isVisible(), other.name in view.inspector.name.text()) == (True, True)
+    hands.type("zzz")
+    hands.wait(300)
+    assert not view.inspector.isVisible()
+
+
+def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = get_app(opened)
+    paid, view = pay(opened, 9_000, keep_credit=True), page_of(opened, hands, PaymentsRoute()).payments
+    credit = app.dues.payments(ids=[paid])[0].credit
+    view.list.table.select_id(paid)
+    hands.click(view.inspector.refund)
+    hands.type("280")
+    hands.double_click(view._split.form().submit_button)
+    hands.wait(200)
+    assert (app.dues.payments(ids=[paid])[0].credit, "280,00" in view.inspector.lines.text()) == (credit - 280, True)
+    hands.click(view.inspector.withdraw)
+    assert app.dues.payments(ids=[paid])[0].credit == credit
+
+
+def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands: SimulatedUser) -> None:
+    paid, view = pay(opened, 10), page_of(opened, hands, PaymentsRoute()).payments
+    view.list.table.select_id(paid)
+    view.list.table.setFocus()
+    hands.press("F2")
+    hands.wait(200)
+    other = get_app(opened).dues.payers()[40]
+    hands.type(other.number)
+    hands.press("Return", "Ctrl+Return")
+    hands.wait(200)
+    assert view._split.form() is None
+    assert view.inspector.name.text().startswith(other.name)
+    assert view.list.table.hasFocus()
+
+
+def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    paid, view = pay(opened, 10, method=PaymentMethod.CHEQUE), page_of(opened, hands, PaymentsRoute()).payments
+    view.list.table.select_id(paid)
+    assert view.inspector.pill.text == "À remettre"
+    get_app(opened).dues.create_deposit_slip([paid])
+    hands.wait(200)
+    assert view.inspector.pill.text == "Encaissé"
+    hands.click(view.inspector.cancel)
+    hands.type("Sans provision")
+    hands.press("Tab", "Right", "Ctrl+Return")
+    hands.wait(200)
+    assert view.inspector.pill.text == "Impayé"
+    debts = page_of(opened, hands, LateDuesRoute()).debts.list.model
+    (years,) = (column for column in debts.columns if column.key == "years")
+    assert [row.id for row in debts.rows if "Impayé" in years.text(row)] == [view.list.table.current_row().party_id]
+
+
+def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-13: a payment needed the panel, a promise the right button, the export Ctrl+E."""
+
+    def buttons() -> set[str]:
+        buttons = opened.current_page().findChildren(QAbstractButton)
+        return {
+            button.text() or button.accessibleName() for button in buttons if button.isVisible() and button.isEnabled()
+        }
+
+    view = page_of(opened, hands, LateDuesRoute()).debts
+    assert {"Encaisser", "Autres actions"} <= buttons()
+    menu = view.build_row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
+    offered = {action.text() for action in menu.actions()}
+    assert {"Promesse, prélèvement ou litige…", "Modifier le montant dû…", "Annuler la cotisation…"} <= offered
+    view.on_escape()
+    assert "Saisir des paiements" in buttons()
+    page_of(opened, hands, PaymentsRoute())
+    assert {"Saisir des paiements", "Exporter"} <= buttons()
+
+
+def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-17: « rement 29 », « hèque 11 »."""
+    opened.resize(1366, 728)
+    for euros, method in enumerate(PaymentMethod, start=1):
+        paid = pay(opened, euros, method=method)
+    view = page_of(opened, hands, PaymentsRoute()).payments
+    view.list.table.select_id(paid)
+    hands.wait(200)
+    assert_no_cut_text(view, allow_elided=True)
+
+
+def test_a_refusal_in_the_history_goes_with_the_next_search(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-19."""
+    dialog: Any = open_settings(opened, opened.context, "history")
+    hands.wait(200)
+    section = dialog.stack.currentWidget()
+    section.show_error(UserError("No."))
+    hands.type("paiement", into=section.search)
+    hands.wait(300)
+    assert not section.strip.isVisible()
+    dialog.close()
+
+
+def test_nobody_of_the_demonstration_paid_before_joining(opened: MainWindow) -> None:
+    """DUES-19."""
+    app = get_app(opened)
+    joined = {row.id: row.joined_on or date.max for row in app.overview.rows()}
+    assert [payment.number for payment in app.dues.payments() if payment.paid_on < joined[payment.party_id or 0]] == []
+
+
+def test_chips_that_are_hidden_keep_no_line(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.resize(911, 485)
+    chips = page_of(opened, hands, PaymentsRoute()).payments.list.chips
+    assert chips.height() == chips.chip("all").height()

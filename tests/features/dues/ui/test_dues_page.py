@@ -1,0 +1,686 @@
+"""The Cotisations tab on a real file: the campaign, a payment, the call of a year, the scale."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from inspect import unwrap
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.routes import (
+    DuesRoute,
+    LateDuesRoute,
+    NewCampaignRoute,
+    NewPaymentRoute,
+    SendDuesCallRoute,
+    SendReceiptsRoute,
+    SendRemindersRoute,
+)
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
+from secretariat.features.dues.rules import DuesStatus, PaymentMethod
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
+from secretariat.ui.context import make_context
+from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.list_export import build_exportable_list
+from secretariat.ui.theme import Theme
+from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
+from tests.helpers.ui.dues_page import Screen
+from tests.helpers.ui.dues_page import app as app
+from tests.helpers.ui.dues_page import members as members
+from tests.helpers.ui.dues_page import screen as screen
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown
+
+
+def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(screen: Screen) -> None:
+    view = screen.page.campaign
+    assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+    assert view.card.title.text() == "Campagne 2027"
+    assert view.card._late._amount.text() == "2\u202f100,00\u00a0€"
+    assert view.payment.payer.text() == "Atelier Brume · 0001"
+    assert view.payment.amount.value() == Decimal("600.00")
+    assert view.list.footer.left.text().startswith("3 cotisations · appelé 2\u202f100,00\u00a0€")
+
+
+def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
+    for part in ("campaign", "payments", "scale"):
+        screen.page.tabs.choose(part)
+        screen.settle()
+        assert_no_cut_text(screen.page)
+        assert_accessible(screen.page)
+    screen.page.tabs.choose("campaign")
+    screen.page.campaign.payment.method.choose(PaymentMethod.CHEQUE)
+    screen.page.resize(1366, 639)
+    screen.settle()
+    assert_no_cut_text(screen.page)
+    bar = screen.page.campaign.payment.scroller.horizontalScrollBar()
+    assert bar.maximum() == 0, "the panel is wider than its place"
+
+
+def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: Application) -> None:
+    view = screen.page.campaign
+    screen.select("Caillou & Fils")
+    screen.page.new_record()
+    qtbot = screen.qtbot
+    view.payment.amount.selectAll()
+    qtbot.keyClicks(view.payment.amount, "100")
+    assert view.payment.allocation._lines[0].rest.text() == "200,00\u00a0€"
+    view.payment.method.choose(PaymentMethod.CHEQUE)
+    qtbot.keyClicks(view.payment.cheque, "4471208")
+    qtbot.keyClick(view.payment.cheque, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    screen.settle()
+    (payment,) = app.dues.payments()
+    assert (payment.name, payment.amount, payment.method, payment.cheque_number) == (
+        "Caillou & Fils",
+        Decimal("100.00"),
+        PaymentMethod.CHEQUE,
+        "4471208",
+    )
+    row = view.list.table.current_row()
+    assert row is not None
+    assert (row.name, row.balance) == ("Caillou & Fils", Decimal("200.00"))
+    assert (view.payment.payer.value(), view.payment.amount.value()) == (None, None), "ready for the next cheque"
+    assert view.payment.method.value() is PaymentMethod.CHEQUE
+
+
+@pytest.mark.parametrize("waits_for_panel", [False, True])
+def test_a_payment_begun_before_the_panel_has_followed_the_list_is_that_of_the_chosen_member(
+    screen: Screen, members: dict[str, int], hands: SimulatedUser, waits_for_panel: bool
+) -> None:
+    view = screen.page.campaign
+    view._selection_timer.setInterval(60_000)
+    view.list.table.setFocus()
+    with hands.slow_computer():
+        view.list.table.select_id(next(row.id for row in view.list.model.rows if row.name == "Nacelle"))
+        hands.wait(60_000 if waits_for_panel else 0)
+        screen.page.new_record()
+        assert screen.page.focusWidget() is not view.payment.amount, "it is still that of the member before"
+    assert (view.payment.party_id, screen.page.focusWidget()) == (members["Nacelle"], view.payment.amount)
+
+
+@pytest.mark.parametrize("shown", ["all", "open"])
+def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_list_shows(
+    screen: Screen, app: Application, shown: str
+) -> None:
+    """The line that was double-clicked before came back with its amount, one key from being recorded."""
+    view = screen.page.campaign
+    view.list.select_filter(shown)
+    view._close_panel()
+    screen.select("Caillou & Fils")
+    view.list.table.activated_row.emit(view.list.table.current_row())
+    screen.settle()
+    button = view.payment.record.mapTo(screen.page, QPoint())
+    for name in ("Nacelle", "Atelier Brume"):
+        view.payment.payer.set_value(next(payer.party_id for payer in app.dues.payers() if payer.name == name))
+        view.payment.payer.value_changed.emit(view.payment.payer.value())
+        screen.settle()
+        view.payment.submit()
+        screen.settle()
+        assert (view.payment.payer.text(), view.payment.amount.value()) == ("", None)
+        assert screen.page.focusWidget() is view.payment.payer
+        assert view.payment.record.mapTo(screen.page, QPoint()) == button, "the mouse stays there"
+    assert sorted(payment.name for payment in app.dues.payments()) == ["Atelier Brume", "Nacelle"]
+
+
+def test_more_than_is_owed_must_be_kept_as_credit_on_purpose(screen: Screen, app: Application) -> None:
+    view = screen.page.campaign
+    screen.select("Caillou & Fils")
+    view.payment.amount.selectAll()
+    screen.qtbot.keyClicks(view.payment.amount, "350")
+    view.payment.submit()
+    screen.settle()
+    assert app.dues.payments() == ()
+    assert view.payment.strip.isVisible()
+    view.payment.allocation.keep_credit_box.setChecked(True)
+    view.payment.submit()
+    screen.settle()
+    assert app.dues.payments()[0].credit == Decimal("50.00")
+
+
+def test_a_refused_day_is_said_beside_its_field_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
+    panel = screen.page.campaign.payment
+    panel.paid_on.set_value(date(2027, 6, 2))
+    panel.submit()
+    screen.settle()
+    assert panel.form.fields["paid_on"].state == "error"
+    assert "tapez une date passée" in panel.form.fields["paid_on"].message
+    assert panel.amount.value() == Decimal("600.00")
+    assert app.dues.payments() == ()
+
+
+def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
+    panel = screen.page.campaign.payment
+    screen.select("Caillou & Fils")
+    panel.amount.selectAll()
+    screen.qtbot.keyClicks(panel.amount, "123")
+    screen.select("Nacelle")
+    assert panel.amount.value() == Decimal("1200.00")
+    screen.select("Caillou & Fils")
+    assert panel.amount.value() == Decimal("123.00")
+
+
+def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
+    """Record a payment in May 2027 without using the UI."""
+    app.dues.record_payment(RecordPayment(party_id=members[name], paid_on=date(2027, 5, day), amount=Decimal(amount)))
+
+
+def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_typed(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    view, panel = screen.page.campaign, screen.page.campaign.payment
+    view.list.select_filter("open")
+    screen.select("Caillou & Fils")
+    screen.qtbot.keyClicks(panel.reference, "VIR CAILLOU")
+    paid(app, members, "Caillou", 100)
+    screen.settle()
+    assert (panel.reference.text(), panel.amount.value()) == ("VIR CAILLOU", Decimal("200.00"))
+    assert "200,00" in panel.strip.text.text(), "who types learns that the amount is another one"
+    paid(app, members, "Caillou", 200)
+    screen.settle()
+    assert "Caillou & Fils" not in screen.shown(), "it has left the list of those who owe"
+    assert (panel.payer.text()[:7], panel.reference.text(), panel.amount.value()) == ("Caillou", "VIR CAILLOU", None)
+    assert panel.allocation._lines == []
+
+
+def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    card, party_id = screen.page.campaign.payment.allocation, members["Caillou"]
+    due = app.dues.payment_draft(party_id).dues[0]
+    dues = tuple(replace(due, charge=replace(due.charge, id=id_)) for id_ in (901, 902))
+    card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues))
+    card._lines[0].box.setChecked(False)
+    card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues, credit=Decimal(1)))
+    assert [line.box.isChecked() for line in card._lines] == [False, True]
+
+
+def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    panel = screen.page.campaign.payment
+    screen.select("Atelier Brume")
+    screen.page.campaign._payment_controller.load_member(members["Nacelle"])
+    screen.settle()
+    screen.qtbot.keyClicks(panel.reference, "VIR")
+    paid(app, members, "Caillou", 100)
+    screen.settle()
+    assert (panel.party_id, panel.reference.text()) == (members["Nacelle"], "VIR")
+
+
+def test_a_name_typed_before_the_members_were_read_is_found_when_they_are(screen: Screen, app: Application) -> None:
+    """The list of dues is there first: a large association's payers come while one types."""
+    panel = screen.page.campaign.payment
+    panel.payer.set_payers(())
+    panel.reset_form()
+    screen.qtbot.keyClicks(panel.payer, "nacelle")
+    assert panel.payer.value() is None
+    panel.payer.set_payers(app.dues.payers())
+    assert panel.payer.value() is not None
+
+
+def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, members: dict[str, int]) -> None:
+    panel = screen.page.campaign.payment
+    screen.select("Atelier Brume")
+    panel.amount.selectAll()
+    screen.qtbot.keyClicks(panel.amount, "120")
+    panel.payer.selectAll()
+    screen.qtbot.keyClicks(panel.payer, "nacelle")
+    popup = panel.payer.completer().popup()
+    assert popup is not None
+    screen.qtbot.keyClick(popup, Qt.Key.Key_Down)
+    screen.qtbot.keyClick(popup, Qt.Key.Key_Return)
+    screen.settle()
+    assert (panel.party_id, panel.amount.value()) == (members["Nacelle"], Decimal(120))
+    assert screen.context.drafts.names() == (), "nothing was begun for the other one"
+
+
+def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    panel = screen.page.campaign.payment
+    screen.select("Caillou & Fils")
+    panel.amount.selectAll()
+    screen.qtbot.keyClicks(panel.amount, "100")
+    screen.context.feed.blockSignals(True)  # another seat, whose notice is still on its way
+    paid(app, members, "Caillou", 100)
+    screen.context.feed.blockSignals(False)
+    panel.submit()
+    screen.settle()
+    assert len(app.dues.payments()) == 1
+    assert "200,00" in panel.strip.text.text()
+    assert panel.amount.value() == Decimal(100)
+    panel.submit()
+    screen.settle()
+    assert len(app.dues.payments()) == 2, "asked once, then it is meant"
+
+
+def test_after_a_closed_panel_the_payment_is_that_of_the_chosen_row(screen: Screen) -> None:
+    view = screen.page.campaign
+    screen.select("Caillou & Fils")
+    view._close_panel()
+    screen.select("Nacelle")
+    screen.page.new_record()
+    screen.settle()
+    assert view.payment.payer.text().startswith("Nacelle")
+
+
+@pytest.mark.parametrize("part", ["campaign", "payments"])
+def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str) -> None:
+    """It began with the line that was highlighted last, and a cheque was credited to that member."""
+    screen.select("Nacelle")
+    screen.page.tabs.choose(part)
+    if part == "payments":
+        screen.page.new_record()
+    else:
+        screen.page.go_to(NewPaymentRoute())
+    screen.settle()
+    row = screen.page.batch.row
+    assert (row.name.text(), row.amount.value()) == ("", None)
+    assert screen.page.focusWidget() is row.name
+
+
+def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:
+    panel = screen.page.campaign.payment
+    panel.reset_form()
+    screen.qtbot.keyClicks(panel.payer, "fils cail")
+    popup = panel.payer.completer().popup()
+    assert popup is not None
+    screen.qtbot.keyClick(popup, Qt.Key.Key_Down)
+    screen.qtbot.keyClick(popup, Qt.Key.Key_Return)
+    screen.settle()
+    assert panel.payer.text() == "Caillou & Fils · 0002"
+    assert panel.amount.value() == Decimal("300.00")
+
+
+def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Screen, app: Application) -> None:
+    view = screen.page.campaign
+    app.dues.record_payment(RecordPayment(party_id=1, paid_on=date(2027, 5, 1), amount=Decimal(600)))
+    screen.settle()
+    view.list.select_filter("late")
+    assert screen.shown() == ["Caillou & Fils", "Nacelle"]
+    field = screen.page.search_field()
+    assert field is not None
+    field.setText("cot-2027-0003")
+    assert screen.shown() == ["Nacelle"]
+    field.setText("zzz")
+    assert view.list.empty.title.text() == "Rien ne correspond à «\u00a0zzz\u00a0»"
+    view.list.clear_filters()
+    assert len(screen.shown()) == 3
+
+
+def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen, app: Application) -> None:
+    view = screen.page.campaign
+    screen.select("Nacelle")
+    row = view.list.table.current_row()
+    assert row is not None
+    menu = view.build_row_menu((row,))
+    assert isinstance(menu, QMenu)
+    assert menu.actions()[0].text() == "Enregistrer un paiement"
+    menu.actions()[1].trigger()
+    form = view._split.side.currentWidget()
+    assert isinstance(form, SideForm)
+    form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
+    form.submit()
+    screen.settle()
+    assert app.dues.member_dues(row.party_id)[0].promised_on == date(2027, 5, 30)
+    assert view.payment.tasks_section.isVisible()
+
+    screen.page.edit_record()
+    form = view._split.side.currentWidget()
+    assert isinstance(form, SideForm)
+    assert screen.page.focusWidget() is form.form.fields["amount"].control, "what the form is for"
+    form.submit()
+    assert form.form.fields["reason"].state == "error"
+    form.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
+    form.submit()
+    screen.settle()
+    assert app.dues.member_dues(row.party_id)[0].called == Decimal("900.00")
+    assert view._split.side.currentWidget() is view.payment
+
+
+def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application) -> None:
+    app.dues.record_payment(RecordPayment(party_id=2, paid_on=date(2027, 5, 1), amount=Decimal(300)))
+    screen.page.tabs.choose("payments")
+    screen.settle()
+    view = screen.page.payments
+    view.list.table.selectRow(0)
+    assert view.inspector.title.text() == "PAI-2027-0001"
+    view.cancel_current()
+    form = view._split.side.currentWidget()
+    assert isinstance(form, SideForm)
+    form.form.set_values({"reason": "Chèque sans provision"})
+    form.submit()
+    screen.settle()
+    assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
+    assert (view.inspector.pill.text, view.inspector.cancel.isHidden()) == ("Annulé", True)
+    assert app.dues.dues_status(2).standing is DuesStatus.LATE
+
+
+def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    """« Chèque 129 » was read as « Chèque 12 »."""
+    for method in PaymentMethod:
+        app.dues.record_payment(
+            RecordPayment(
+                party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(1), method=method, is_another=True
+            )
+        )
+    screen.page.tabs.choose("payments")
+    screen.settle()
+    screen.page.payments.list.setFixedWidth(600)
+    screen.settle()
+    assert_no_cut_text(screen.page.payments.list.chips)
+
+
+def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    prepare(app)
+    add_member(app, "Sans Effectif")
+    save_scale(app)
+    screen = Screen(qtbot, app_theme, app)
+    assert screen.page.campaign._empty.title.text() == "Aucune cotisation appelée"
+    assert_no_cut_text(screen.page)
+    screen.page.go_to(NewCampaignRoute())
+    screen.settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, RequestDuesDialog) and w.isVisible())
+    assert dialog.figure.text() == "2\u202f100,00\u00a0€"
+    assert dialog.call_button.text() == "Appeler 3 cotisations"
+    assert_no_cut_text(dialog)
+    assert_accessible(dialog)
+    dialog.call_dues()
+    screen.settle()
+    assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
+    assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+    assert screen.page.campaign.card.missing.isVisible()
+    assert screen.page.campaign.card.missing.text() == "Appeler 1 adhérent de plus"
+    app.undo()
+    screen.settle()
+    assert screen.page.campaign._empty.isVisible()
+    screen.close()
+
+
+def test_without_members_or_scale_the_tab_says_what_comes_first(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
+    screen = Screen(qtbot, app_theme, app)
+    assert screen.page.campaign._empty.title.text() == "Aucun adhérent"
+    unwrap(prepare)(app)  # a remembered one is put in place behind the back of the page
+    screen.settle()
+    assert screen.page.campaign._empty.title.text() == "Aucun barème"
+    assert_no_cut_text(screen.page)
+    screen.close()
+
+
+def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    prepare(app)
+    screen = Screen(qtbot, app_theme, app)
+    screen.page.tabs.choose("scale")
+    screen.settle()
+    view = screen.page.scale
+    companies = view.cards[0]
+    companies.rows[0].amount.set_value(Decimal(300))
+    companies.add_row()
+    companies.rows[1].amount.set_value(Decimal(600))
+    companies.rows[1].from_edit.setText("12")
+    view.save()
+    assert "rien n’est prévu entre 0–9 et 12 et +" in companies.rows[1].message.text()
+    assert view.cards[2].rows[0].message.text() == "Saisissez un montant\u00a0: 0 pour aucune cotisation."
+    companies.rows[1].from_edit.setText("10")
+    view.cards[2].rows[0].amount.set_value(Decimal(0))
+    assert_no_cut_text(screen.page)
+    view.save()
+    screen.settle()
+    (scale,) = app.dues.scale_detail().scales
+    assert [(line.category, line.bracket, line.amount) for line in scale.lines] == [
+        ("Entreprises", "0-9", Decimal("300.00")),
+        ("Entreprises", "10+", Decimal("600.00")),
+        ("Écoles", "", Decimal("0.00")),
+    ]
+    screen.close()
+
+
+@pytest.mark.parametrize(
+    ("row", "box", "typed", "wrong_row", "wrong_box"),
+    [
+        (1, "to_edit", "20", 2, "from_edit"),
+        (1, "to_edit", "30", 2, "from_edit"),
+        (0, "from_edit", "1", 0, "from_edit"),
+        (1, "to_edit", "5", 1, "to_edit"),
+        (3, "to_edit", "90", 3, "to_edit"),
+        (2, "amount", "", 2, "amount"),
+        (2, "amount", "-5", 2, "amount"),
+    ],
+)
+def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
+    screen: Screen, row: int, box: str, typed: str, wrong_row: int, wrong_box: str
+) -> None:
+    screen.page.tabs.choose("scale")
+    screen.settle()
+    view = screen.page.scale
+    view.duplicate()
+    rows = view.cards[0].rows
+    getattr(rows[row], box).setText(typed)
+    view.save()
+    screen.settle()
+    boxes = {(at, name): getattr(row, name) for at, row in enumerate(rows) for name in vars(row) if "_edit" in name}
+    boxes |= {(at, "amount"): row.amount for at, row in enumerate(rows)}
+    framed = [key for key, edit in boxes.items() if edit.property("state") == "error"]
+    assert framed == [(wrong_row, wrong_box)]
+    assert view.window().focusWidget() is boxes[framed[0]]
+
+
+def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None:
+    screen.page.tabs.choose("scale")
+    screen.settle()
+    view = screen.page.scale
+    assert view.strip.isVisible()
+    assert not view.save_button.isVisible()
+    view.duplicate()
+    assert view.name.text() == "Barème 2028"
+    assert view.save_button.isVisible()
+    assert [row.amount.value() for row in view.cards[0].rows] == [300, 600, 900, 1200]
+
+
+def test_the_list_is_exported_as_it_is_shown(screen: Screen, tmp_path: Path) -> None:
+    target = tmp_path / "dues.csv"
+    screen.context.ask_save = lambda *_args, **_more: target
+    screen.page.campaign.list.search.setText("caillou")
+    screen.page.export_rows()
+    screen.settle()
+    lines = target.read_text(encoding="utf-8-sig").splitlines()
+    assert lines[0].split(";")[:3] == ["Adhérent", "Référence", "Tranche"]
+    assert len(lines) == 2
+    assert "300,00" in lines[1]
+
+
+def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application, members: dict[str, int]) -> None:
+    """« Ancre Rése… », « Ancre Servi… »: nobody could be chosen, while every reference stood there whole."""
+    (due,) = app.dues.member_dues(members["Nacelle"])
+    app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
+    table = screen.page.campaign.list.table
+    for width in (1366, 1280):
+        screen.page.resize(width, 719)
+        screen.settle()
+        assert screen.page.campaign._split.is_panel_shown
+        widths = {column.key: table.columnWidth(at) for at, column in enumerate(table.rows_model().columns)}
+        assert widths["name"] >= 150, width
+        text_width = table.fontMetrics().horizontalAdvance("Promesse · 28 sept.")
+        assert widths["follow_up"] > text_width + 16
+
+
+def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: Screen, app: Application) -> None:
+    """The board read the late dues as those of the whole year."""
+    view = screen.page.campaign
+    view.list.select_filter("late")
+    view.list.search.setText("caillou")
+    screen.settle()
+    assert [note.replace("\u00a0", " ") for note in build_exportable_list(view.list.table).notes] == [
+        "Un filtre est actif : En retard, « caillou ».",
+        "appelé 300,00 € · reçu 0,00 € · reste 300,00 €",
+    ]
+
+
+def test_the_list_is_printed(screen: Screen, tmp_path: Path) -> None:
+    target = tmp_path / "dues.pdf"
+    screen.context.ask_save = lambda *_args, **_more: target
+    screen.page.print_rows()
+    screen.settle()
+    preview = preview_shown()
+    preview.save_as()
+    screen.settle()
+    preview.reject()
+    assert target.read_bytes().startswith(b"%PDF")
+
+
+def test_a_payment_has_its_receipt_until_it_is_cancelled(screen: Screen, app: Application) -> None:
+    payment = app.dues.record_payment(RecordPayment(party_id=2, paid_on=date(2027, 5, 1), amount=Decimal(300)))
+    screen.page.tabs.choose("payments")
+    screen.settle()
+    view = screen.page.payments
+    view.list.table.selectRow(0)
+    screen.qtbot.mouseClick(view.inspector.receipt, Qt.MouseButton.LeftButton)
+    assert screen.went == [SendReceiptsRoute((payment,))]
+    (recipient,) = app.dues_letters.prepare_receipts([payment]).addressees
+    assert recipient.name == "Caillou & Fils"
+    app.undo()
+    screen.settle()
+    assert view.inspector.receipt.isHidden()
+
+
+def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> None:
+    footer = screen.page.campaign.list.footer
+    assert "3 cotisations" in footer_text(footer)
+    assert "sur" not in footer_text(footer)
+    screen.page.campaign.list.search.setText("caillou")
+    screen.settle()
+    assert "1 cotisation sur 3" in footer_text(footer)
+    assert "appelé 300,00\u00a0€" in footer_text(footer)
+    screen.page.campaign.list.search.clear()
+    screen.page.campaign.list.table.selectAll()
+    screen.settle()
+    assert "3 cotisations sélectionnées" in footer_text(footer)
+    assert "appelé 2\u202f100,00\u00a0€" in footer_text(footer)
+
+
+def footer_text(footer: QWidget) -> str:
+    return " · ".join(label.text() for label in footer.findChildren(QLabel) if label.text())
+
+
+def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    page, settings = screen.page, Settings()
+    page.context.settings = settings
+    page.campaign.list.table.column_layout.set_shown("number", True)
+    page.payments.list.table.column_layout.set_shown("bank", True)
+    page.save_state()
+    context = make_context(app_theme, app_theme, app, settings)
+    again = DuesPage(context)
+    qtbot.addWidget(again)
+    assert "number" in [column.key for column in again.campaign.list.table.shown_columns()]
+    assert "bank" in [column.key for column in again.payments.list.table.shown_columns()]
+    again.campaign.list.table.restore_columns()
+    assert "number" not in [column.key for column in again.campaign.list.table.shown_columns()]
+    context.runner.close()
+
+
+def test_escape_steps_back_without_losing_anything(screen: Screen) -> None:
+    view = screen.page.campaign
+    view.list.search.setText("nac")
+    screen.page.on_escape()
+    assert view.list.search.text() == ""
+    screen.page.on_escape()
+    assert view._split.side.isHidden()
+
+
+def test_on_a_narrow_window_the_panel_covers_the_list(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    prepare_with_dues(app)
+    screen = Screen(qtbot, app_theme, app, width=900)
+    assert_no_cut_text(screen.page, allow_elided=True)
+    screen.close()
+
+
+def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
+    asked: list[str] = []
+
+    def answer(_parent: object, title: str, text: str = "", **_more: object) -> bool:
+        asked.append(f"{title} {text}")
+        return True
+
+    screen.context.ask = answer
+    screen.page.campaign.year_actions.close_year()
+    screen.settle()
+    assert asked == [
+        "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être réglées après la clôture."
+    ]
+    detail = app.dues.campaign_detail()
+    assert detail.campaign is not None
+    assert not detail.campaign.is_open
+    assert screen.page.campaign.card.pill.text == "Clôturée"
+
+
+def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Screen, app: Application) -> None:
+    """DUES-03: « Rien ne vous attend », while earlier years were owed."""
+    scale_id = app.dues.campaign_draft().scale_id
+    assert scale_id is not None
+    app.dues.call_dues(replace(build_dues_call(scale_id, year=2028), due_on=date(2028, 3, 31)))
+    screen.settle()
+    detail = app.dues.campaign_detail()
+    assert detail.campaign is not None
+    assert detail.campaign.year == 2028
+    assert [(late.year, late.figure.count) for late in detail.late] == [(2027, 3)]
+    screen.page.go_to(LateDuesRoute())
+    screen.settle()
+    late = [row.name for row in screen.page.debts.list.table.shown_rows() if row.late]
+    assert late == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+    screen.page.go_to(DuesRoute())
+    screen.page.campaign.show_late()
+    screen.settle()
+    assert screen.page.campaign.card.title.text() == "Campagne 2027"
+    assert screen.shown() == late
+
+
+def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: dict[str, int]) -> None:
+    view = screen.page.campaign
+    assert view.card.write.text() == "Relancer"
+    view.card.write.click()
+    menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
+    next(action for action in menu.actions() if action.text() == "Relancer").trigger()
+    next(action for action in view.card.build_more_menu().actions() if action.text() == "Écrire les appels").trigger()
+    assert screen.went == [
+        SendRemindersRoute(),
+        SendRemindersRoute((members["Brume"], members["Caillou"])),
+        SendDuesCallRoute(2027),
+    ]
+
+
+def test_calls_are_written_until_they_left_or_their_day_has_passed(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
+    prepare(app)
+    app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
+    screen = Screen(qtbot, app_theme, app)
+    assert screen.page.campaign.card.write.text() == "Écrire les appels"
+    screen.page.campaign.year_actions.mark_sent()
+    screen.settle()
+    assert screen.page.campaign.card.write.isHidden()
+    screen.close()
+
+
+def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> None:
+    """A slow computer hands over ↓ and F2 together; the panel then followed the row, over the form."""
+    view = screen.page.campaign
+    view.list.table.step(1)
+    view.edit_record()
+    screen.settle()
+    assert isinstance(view._split.form(), SideForm)
+    view.on_escape()
+    assert view.payment.payer.text().startswith("Caillou & Fils")

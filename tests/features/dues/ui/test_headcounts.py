@@ -1,0 +1,217 @@
+"""« Effectifs » on a real file: answers typed in a row or imported, and the calls corrected in one step."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import TypeVar
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.routes import (
+    DuesRoute,
+    DuesScalesRoute,
+    HeadcountsRoute,
+    RequestHeadcountsRoute,
+    SendDuesCorrectionsRoute,
+)
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.dashboard.ui.page import DashboardLoader
+from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
+from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
+from secretariat.features.dues.ui.headcounts_view import HeadcountsView
+from secretariat.features.member_directory.ui.page_data import format_dues_hint, load_member_editor_data
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_sample import COMPANIES, add_member, build_brackets, build_dues_call
+from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+# ruff: noqa: F811
+T = TypeVar("T")
+
+
+@pytest.fixture
+def view(screen: Screen, hands: SimulatedUser) -> HeadcountsView:
+    """Atelier Brume had 12 employees, Caillou 9, Nacelle 51."""
+    assert flat(screen.page.campaign.card.headcounts.text()) == "Effectifs · 3 sans réponse"
+    screen.page.activateWindow()
+    hands.click(screen.page.campaign.card.headcounts)
+    screen.page.go_to(screen.went.pop())
+    hands.wait()
+    return screen.page.headcounts
+
+
+def answer(hands: SimulatedUser, name: str, count: str) -> None:
+    hands.type(name)
+    hands.press("Return")
+    hands.type(count)
+
+
+def away(read: Callable[[], T]) -> T:
+    """Nothing is read in the thread of the window."""
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(read).result()
+
+
+def declared(view: HeadcountsView) -> dict[str, int | None]:
+    return {row.name: row.declared for row in view.list.model.rows}
+
+
+def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, hands: SimulatedUser) -> None:
+    assert flat(view.detail.whole_text()) == "Les réponses arrivent avec les règlements : tapez le premier nom"
+    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucun appel à corriger", False)
+    answer(hands, "caill", "19")
+    messages = [field.message for field in view.entry.form.fields.values()]
+    assert messages == ["9 salariés jusqu’ici", "Tranche 10–25"]
+    assert flat(view.entry.effect_label.text()) == "300,00 € de plus : 600,00 €"
+    with hands.slow_computer():
+        hands.press("Return", "Return")
+        answer(hands, "brume", "14")
+        assert view.entry.effect_label.text() == "Même cotisation"
+        hands.press("Return")
+    hands.wait()
+    assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
+    assert flat(view.detail.whole_text()) == "Appel du 4 janvier : 2 réponses sur 3"
+    assert_accessible(view)
+    assert_no_cut_text(view)
+
+
+def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, hands: SimulatedUser) -> None:
+    answer(hands, "brume", "118")
+    hands.press("Return")
+    assert flat(view.entry.form.fields["count"].message) == "12 salariés jusqu’ici : 118, c’est bien cela ?"
+    assert declared(view)["Atelier Brume"] is None
+    hands.press("Return")
+    assert declared(view)["Atelier Brume"] == 118
+
+
+def test_what_is_no_number_stays_in_its_field(view: HeadcountsView, hands: SimulatedUser) -> None:
+    answer(hands, "brume", "12,5")
+    hands.press("Return")
+    assert (view.entry.form.invalid_keys(), view.entry.count.text()) == (("count",), "12,5")
+
+
+def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
+    view: HeadcountsView, screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int]
+) -> None:
+    app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30, members["Caillou"]: 10}))
+    hands.wait()
+    panel = view.panel
+    assert [flat(widget.text()) for widget in (panel.figure, panel.before, panel.after, panel.correct)] == [
+        "+600,00 €",
+        "2 100,00 €",
+        "2 700,00 €",
+        "Corriger les 2 appels",
+    ]
+    hands.double_click(panel.correct)
+    assert flat(app.history(limit=1)[0].label) == "2 appels corrigés, +600,00 €"
+    hands.click(view.request_button)
+    screen.page.on_escape()
+    assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
+
+
+def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
+    view: HeadcountsView, screen: Screen, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    (file := tmp_path / "a.csv").write_text("Nom;Effectif\nNacelle;60\nÉts Pierre;11\nAutre;2\n", encoding="utf-8")
+    screen.context.ask_open = lambda *_given: file
+    hands.click(view.import_button)
+    first, second = view.list.model.shown_rows()
+    assert flat(view.detail.whole_text()).startswith("2 noms à reconnaître")
+    view.list.table.activated_row.emit(first)
+    hands.type("caill")
+    hands.press("Return", "Return")
+    view.list.table.remove_requested.emit((second,))
+    assert declared(view) == {"Caillou & Fils": 11, "Atelier Brume": None, "Nacelle": 60}
+    assert [row.outcome for row in view.list.model.shown_rows()] == [
+        HeadcountOutcome.AMEND,
+        HeadcountOutcome.SILENT,
+        HeadcountOutcome.SAME,
+    ]
+
+
+def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
+    app: Application, members: dict[str, int]
+) -> None:
+    def lines() -> list[str]:
+        detail = away(DashboardLoader(app, Settings()).load)
+        return [flat(line.title) for line in detail.lines if line.route == HeadcountsRoute()]
+
+    assert lines() == ["3 effectifs n’ont pas été redonnés"]
+    app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
+    assert lines() == ["1 appel à corriger : l’effectif a changé"]
+
+
+def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
+    app: Application, members: dict[str, int]
+) -> None:
+    """DUES-06: it showed that of the year before."""
+    lines = (*build_brackets()[:3], replace(build_brackets()[3], amount=Decimal(1300)))
+    scale_id = app.dues.save_scale(SaveScale(name="2028", effective_on=date(2028, 1, 1), lines=lines))
+    app.dues.call_dues(build_dues_call(scale_id, year=2028))
+    data = away(lambda: load_member_editor_data(app, members["Brume"]))
+    assert flat(format_dues_hint(data, COMPANIES, 60)).endswith("1 300,00 €")
+
+
+def test_a_file_that_is_only_read_offers_nothing_that_records(
+    screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
+    monkeypatch.setattr(type(app.store), "is_read_only", property(lambda _store: True), raising=False)
+    screen.page.go_to(HeadcountsRoute())
+    hands.wait()
+    view = screen.page.headcounts
+    assert not [widget for widget in (view.entry.note, view.import_button, view.panel.correct) if widget.isEnabled()]
+    screen.page.go_to(DuesScalesRoute())
+    hands.wait()
+    screen.page.scale.new_record()
+    assert not screen.page.scale.save_button.isVisible()
+
+
+def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
+    screen: Screen, hands: SimulatedUser, app: Application
+) -> None:
+    for name in ("Neuve", "Novice"):
+        add_member(app, name, headcount=3)
+    screen.page.setMinimumSize(900, 440)  # as the window has
+    screen.page.resize(900, 440)
+    hands.wait(200)
+    card = screen.page.campaign.card
+    assert (screen.page.width(), card.missing.isVisible()) == (900, True)
+    assert_no_cut_text(card)
+    assert "Effectifs · 3 sans réponse" in [flat(action.text()) for action in card.build_more_menu().actions()]
+
+
+def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, hands: SimulatedUser) -> None:
+    answer(hands, "c", "19")  # Caillou begins so, Nacelle only holds it
+    hands.press("Return")
+    hands.wait()
+    assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": None, "Nacelle": None}
+
+
+def test_a_narrow_window_corrects_by_keys_and_blames_no_empty_field(
+    view: HeadcountsView, screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int]
+) -> None:
+    app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
+    screen.page.window().resize(911, 485)
+    hands.wait()
+    hands.click(view.review)
+    assert view.entry.form.invalid_keys() == ()
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert app.dues.headcount_detail().to_correct == ()
+
+
+def test_a_low_window_leaves_the_list_five_rows(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.resize(911, 485)
+    opened.go_to(HeadcountsRoute())
+    hands.wait(200)
+    table = opened.current_page().findChild(HeadcountsView).list.table
+    assert table.viewport().height() >= 5 * table.rowHeight(0)

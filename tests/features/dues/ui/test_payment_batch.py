@@ -1,0 +1,420 @@
+"""« Saisir des paiements », by keys at the speed of people: nothing is recorded twice, nothing typed is lost."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+from decimal import Decimal
+from pathlib import Path
+from unittest.mock import Mock
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.routes import DuesRoute, EventRoute, HomeRoute, LateDuesRoute, MemberRoute, NewPaymentRoute
+from secretariat.db.store import Store
+from secretariat.features.accounting.rows import ClosingIssueKind
+from secretariat.features.dashboard.ui.todo_card import TodoRow
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.payment_batch import PaymentBatchView
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.deposit_slips import read_deposit_slip_lines
+from tests.helpers.services.deposit_slips import cheque
+from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, save_scale
+from tests.helpers.services.event_tickets import pay as pay_registration
+from tests.helpers.services.events import draft
+from tests.helpers.ui.forms import close_dialogs, get_members_page
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown, settle
+from tests.helpers.workstations import other_workstation
+
+NOON = datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris"))
+FORTY = [f"{first}{vowel}x Conseil" for first in "DGJKMPRZ" for vowel in "aeiou"]
+BRUME, CAILLOU, NACELLE = 1, 2, 3  # they owe 600, 300 and 1 200 €
+
+
+def opened_on(
+    window: MainWindow, home: Path, *names: str, currency: str = "EUR", read_only: bool = False
+) -> PaymentBatchView:
+    file = home / "pile.secretariat"
+    app = Application(Store.create(file, clock=FixedClock(NOON)))
+    prepare(app, currency=currency)
+    for name in names:
+        add_member(app, name, headcount=1)
+    app.dues.call_dues(build_dues_call(save_scale(app)))
+    app.close()
+    window.opening.open_with = lambda target, _settings, **_how: Application(
+        Store.open(target, clock=FixedClock(NOON), workstation="seat-1", read_only=read_only)
+    )
+    window.open_target(str(file))
+    settle(window)
+    window.go_to(NewPaymentRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    return page.batch
+
+
+@pytest.fixture
+def batch(window: MainWindow, home: Path, no_stray_windows: None) -> Iterator[PaymentBatchView]:
+    yield opened_on(window, home)
+    close_dialogs(window)
+
+
+def enter(hands: SimulatedUser, *texts: str) -> None:
+    """Each text, and Entrée after it."""
+    for text in texts:
+        hands.type(text)
+        hands.press("Return")
+
+
+def paid(window: MainWindow) -> list[tuple[str, Decimal, str]]:
+    rows = reversed(get_app(window).dues.payments())
+    return [(row.name, row.amount, row.cheque_number) for row in rows if row.cancelled_on is None]
+
+
+def field_message(batch: PaymentBatchView, control: object) -> str:
+    return " ".join(batch.row.fields[control].message.split())  # type: ignore[index]
+
+
+@pytest.mark.smoke
+def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    """DUES-12. A name of three letters, a number of seven figures, and Entrée after each."""
+    batch, names = opened_on(window, home, *FORTY), FORTY[1::2] + FORTY[::2]
+    hands.type("12000", into=batch.total.control_total_edit)
+    hands.press("Return")
+    typed = [(name[:3].lower(), str(4_410_000 + rank)) for rank, name in enumerate(names)]
+    for keys in typed:
+        assert len("".join(keys)) + len(keys) == 12
+        enter(hands, *keys)
+    assert (batch.total.field.message, batch.total.print_buttons[0].property("kind")) == ("Le compte y est", "primary")
+    hands.press_twice("Ctrl+P")
+    assert preview_shown().preview.page_count == 4
+    close_dialogs(window)
+    dues = get_app(window).dues
+    (deposit_slip,) = dues.deposit_slips()
+    assert (deposit_slip.number, deposit_slip.total, batch.lines()) == ("REM-2027-001", 12_000, [])
+    assert [(line.name, line.cheque_number) for line in read_deposit_slip_lines(get_app(window), deposit_slip.id)] == [
+        (name, number) for name, (_keys, number) in zip(names, typed, strict=True)
+    ]
+    hands.press("Ctrl+Z")
+    assert len(batch.lines()) == 40
+
+
+def test_double_clicks_and_doubled_keys_record_once(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    hands.type("nac")
+    hands.press_twice("Return")
+    assert (paid(window), batch.row.number.hasFocus()) == ([], True)
+    hands.type("11")
+    hands.press_twice("Return")
+    enter(hands, "bru")
+    hands.type("12")
+    hands.double_click(batch.row.record)
+    assert paid(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
+    assert (batch.row.record.isEnabled(), batch.row.name.hasFocus(), batch.row.number.text()) == (False, True, "")
+
+
+def test_a_slow_file_loses_no_key_and_the_deposit_slip_waits_for_the_last_cheque(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    with hands.slow_computer():
+        enter(hands, "nac", "11", "", "cai", "12")
+        hands.press("Ctrl+P")
+    hands.wait()
+    assert paid(window) == [("Nacelle", 1200, "11"), ("Caillou & Fils", 300, "12")]
+    assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1500]
+
+
+def test_the_cheque_that_another_seat_has_just_typed_comes_back_refused(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "nac")
+    hands.type("77")
+    hands.press("Tab")
+    hands.type("Banque du Val")
+    with other_workstation(get_app(window)) as other:
+        other.dues.record_payment(cheque(NACELLE, "100", "77"))
+    hands.press("Return")
+    assert paid(window) == [("Nacelle", 100, "77")]
+    assert ("déjà saisi" in batch.row.strip.text.text(), batch.row.number.text()) == (True, "77")
+    enter(hands, "cai")
+    assert (batch.row.number.text(), batch.row.bank.text(), batch.row.amount.value()) == ("", "", 300)
+
+
+def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+    for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
+        enter(hands, name)
+        hands.type(number)
+        hands.press("Tab")
+        enter(hands, bank)
+    assert [line.bank for line in batch.lines()] == ["Banque du Val"] * 2
+
+
+def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_one(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    batch.row.method.choose(PaymentMethod.CASH)
+    for _twice in range(2):
+        enter(hands, "nac")
+        hands.press("Shift+Tab")
+        enter(hands, "100")
+        hands.press_twice("Return")
+    assert (len(paid(window)), batch.row.see_duplicate_link.isVisible()) == (1, True)
+    hands.press("Return")
+    assert (len(paid(window)), batch.row.method.value()) == (2, PaymentMethod.CASH)
+
+
+def test_what_a_fault_of_the_computer_left_unrecorded_is_in_the_row_again(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Store, "write", Mock(side_effect=InfrastructureError("Disque plein")))
+        enter(hands, "nac", "11")
+    assert (paid(window), batch.row.number.text()) == ([], "11")
+    hands.press("Ctrl+Return")
+    assert paid(window) == [("Nacelle", 1200, "11")]
+
+
+def test_too_much_goes_to_another_member_or_is_kept_as_credit_and_never_by_itself(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "nac")
+    hands.press("Shift+Tab")
+    enter(hands, "1500", "11", "")
+    assert (paid(window), field_message(batch, batch.row.amount)) == ([], "300,00 € de trop")
+    assert_no_cut_text(batch, allow_elided=True)
+    assert_accessible(batch)
+    enter(hands, "cai", "")
+    assert [(share.name, share.left) for share in batch.lines()[0].shares] == [("Nacelle", 0), ("Caillou & Fils", 0)]
+    enter(hands, "bru")
+    hands.press("Shift+Tab")
+    enter(hands, "650", "12")
+    hands.click(batch.row.others[0].credit)
+    hands.press("Return")
+    assert batch.lines()[1].credit == 50
+
+
+def test_another_member_that_is_asked_for_raises_the_amount_that_was_proposed(
+    batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "nac")
+    hands.press("Alt+A")
+    enter(hands, "cai", "400")
+    assert (batch.lines(), batch.row.others[0].part_field.state) == ([], "error")
+    enter(hands, "300")
+    assert [line.amount for line in batch.lines()] == [1500]
+
+
+def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_not_proposed_again(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "nac", "11", "cai")
+    hands.type("12")
+    hands.press("Alt+P")
+    enter(hands, "30/6", "cai")
+    assert (batch.row.amount.value(), "déjà gardé" in field_message(batch, batch.row.name)) == (None, True)
+    assert [" ".join(widget.text().split()) for widget in (batch.total.entered_label, batch.total.to_bank)] == [
+        "1 500,00 €",
+        "1 200,00 €",
+    ]
+    hands.press("Ctrl+P")
+    assert (get_app(window).dues.deposit_slips(), batch.row.strip.isVisible()) == ((), True), "a cheque is being typed"
+    hands.press("Ctrl+N", "Backspace", "Ctrl+P")
+    assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
+    assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
+    assert batch.total.held_section.isVisible()
+    assert any("gardé jusqu’au 30" in action.text() for action in batch.build_more_menu().actions())
+
+
+def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    for party_id, day in ((BRUME, 8), (CAILLOU, 9)):
+        get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), deposit_from=date(2027, 6, day)))
+    window.go_to(HomeRoute())
+    hands.wait(200)
+    titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
+    assert [title for title in titles if "gardé" in title] == ["Chèque gardé d’Atelier Brume"]
+    assert [gap.amount for gap in get_app(window).accounting.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [
+        200
+    ]
+
+
+def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_deposit_slip(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    hands.type("1400", into=batch.total.control_total_edit)
+    enter(hands, "", "nac")
+    hands.press("Ctrl+Return")
+    assert "pas de numéro" in batch.total.checks_label.text()
+    for answer in (False, True):
+        window.context.ask = ask = Mock(return_value=answer)
+        hands.press("Ctrl+P")
+        assert ("200,00" in ask.call_args.args[2], len(get_app(window).dues.deposit_slips())) == (True, answer)
+
+
+def test_a_line_is_corrected_in_its_place_or_taken_away(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "cai", "11", "bru", "12")
+    hands.press("Down", "Down", "F2", "Return")
+    assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Ce qui est dû", "11")
+    enter(hands, "21")
+    assert paid(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
+    hands.press("F2", "Esc")
+    assert (batch.isVisible(), batch.row.is_blank) == (True, True)
+    hands.press("Down", "Del")
+    assert [line.name for line in batch.lines()] == ["Caillou & Fils"]
+
+
+def test_a_stranger_is_noted_by_name_and_a_name_that_is_only_near_is_never_taken_unseen(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    enter(hands, "SARL Untel", "25", "11", "nacelel")
+    assert (paid(window), batch.row.name.choice) == ([("SARL Untel", 25, "11")], None)
+    hands.press("Down", "Return")
+    assert batch.row.read_entry().party_id == NACELLE
+
+
+@pytest.mark.parametrize(("typed", "party_id"), [("2", CAILLOU), ("COT-2027-0003", NACELLE), ("n", NACELLE)])
+def test_who_is_named_or_owes_comes_first(
+    batch: PaymentBatchView, hands: SimulatedUser, typed: str, party_id: int
+) -> None:
+    enter(hands, typed)
+    assert batch.row.read_entry().party_id == party_id
+
+
+def test_a_locked_day_is_refused_and_what_was_typed_stays(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    get_app(window).accounting.lock(date(2027, 3, 31))
+    hands.click(batch.row.paid_on)
+    hands.press("Ctrl+A")
+    enter(hands, "15/3", "nac", "11")
+    assert ("verrouillés" in batch.row.strip.text.text(), batch.row.paid_on.hasFocus()) == (True, True)
+    enter(hands, "1/4", "", "")
+    assert paid(window) == [("Nacelle", 1200, "11")]
+
+
+def test_cheques_that_were_left_wait_on_the_first_page_and_are_joined(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    for party_id in (BRUME, CAILLOU):
+        get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, 10)))
+    window.go_to(HomeRoute())
+    hands.wait(200)
+    line = next(widget for widget in window.current_page().findChildren(TodoRow) if widget.line.key == "cheques")
+    assert line.line.title == "2 chèques à porter à la banque"
+    line.action_button.click()
+    hands.wait()
+    assert len(batch.lines()) == 2
+    hands.press("Down", "Del")
+    assert (len(batch.lines()), len(paid(window)), batch.total.add_waiting_button.isVisible()) == (1, 2, True), (
+        "it only waits again"
+    )
+
+
+def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    window.resize(911, 500)
+    batch = opened_on(window, home, currency="XPF")
+    enter(hands, "nac", "11", "cai")
+    hands.press("Shift+Tab")
+    enter(hands, "10,5", "12")
+    assert (len(paid(window)), batch.row.fields[batch.row.amount].state) == (1, "error")
+    enter(hands, "10")
+    hands.press("Alt+P")
+    assert (batch.total.bar.isVisible(), batch.row.defer_link.isVisible(), batch.row.later.isVisible()) == (
+        True,
+        False,
+        True,
+    )
+    assert window.size().toTuple() == (911, 500)
+    assert_no_cut_text(batch, allow_elided=True)
+
+
+def test_on_a_low_window_a_first_cheque_for_two_has_its_room(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    window.resize(911, 485)
+    batch = opened_on(window, home)
+    enter(hands, "nac")
+    hands.press("Alt+A")
+    enter(hands, "cai")
+    assert batch.row.others
+    assert batch.row.height() >= batch.row.sizeHint().height()
+
+
+def test_who_is_named_comes_before_who_owes_and_only_holds_the_letters(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    batch = opened_on(window, home, "Argile Energie", "Argile Ingenierie")
+    enter(hands, "argile ener", "11")
+    hands.type("argile en")
+    assert batch.row.name.proposals.currentIndex().data().startswith("Argile Energie")
+
+
+def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWindow, home: Path) -> None:
+    batch = opened_on(window, home, read_only=True)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    for route in (LateDuesRoute(), DuesRoute(), MemberRoute(NACELLE)):
+        window.go_to(route)
+        settle(window)
+    buttons = (
+        batch.row.record,
+        *batch.total.print_buttons,
+        page.debts.card.pay,
+        page.debts.inspector.pay,
+        page.payments.entry_button,
+        page.campaign.payment.record,
+        page.payments.inspector.cancel,
+        get_members_page(window).inspector.payment,
+    )
+    assert not [widget.text() for widget in buttons if widget.isEnabled()]
+
+
+def test_who_comes_back_to_the_batch_begins_with_today(
+    window: MainWindow, hands: SimulatedUser, batch: PaymentBatchView
+) -> None:
+    today = batch.row.paid_on.value()
+    assert today is not None
+    batch.row.paid_on.set_value(today.replace(year=today.year - 1))
+    hands.press("Esc")
+    window.go_to(NewPaymentRoute())
+    assert batch.row.paid_on.value() == today
+
+
+def test_a_place_that_is_owed_is_named_and_its_cheque_is_told_beside_the_deposit_slip(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    app, asked = get_app(window), list[object]()
+    prices = {"member_price": Decimal(25), "guest_price": Decimal(25)}
+    event_id = app.events.create_event(draft("Formation", NOON.date(), **prices))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", organisation_id=CAILLOU))
+    settle(window)
+    enter(hands, "cai")
+    assert not batch.row.ticket_warning.isVisible()
+    enter(hands, "11", "cai")
+    assert field_message(batch, batch.row.name) == "Doit une place, pas de cotisation"
+    assert " ".join(batch.row.ticket_warning.text.text().split()) == "Luc Roy doit 25,00 € pour « Formation »"
+    hands.type("25")
+    assert (field_message(batch, batch.row.amount), batch.row.others) == ("Pour une place ?", [])
+    window.context.go_to = asked.append
+    hands.click(batch.row.to_event)
+    assert (asked, batch.row.is_blank, batch.total.ticket_note.isVisible()) == ([EventRoute(event_id)], True, False)
+    pay_registration(app, app.events.registrations(event_id)[0], 25, "cheque")
+    settle(window)
+    assert (batch.total.ticket_note.isVisible(), "25,00" in batch.total.ticket_note.text()) == (True, True)

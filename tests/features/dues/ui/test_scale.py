@@ -1,0 +1,297 @@
+"""« Barème » on a real file: the consequence of each amount, the reductions, who pays more, the page, the vote."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QLabel
+
+from secretariat.core.routes import DuesRoute, DuesScalesRoute, HeadcountsRoute
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
+from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog
+from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_sample import add_member, prepare, prepare_with_dues
+from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown
+
+pytestmark = pytest.mark.leaves_home
+
+
+def scales(window: MainWindow, hands: SimulatedUser) -> ScaleView:
+    window.go_to(DuesScalesRoute())
+    hands.wait()
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    return page.scale
+
+
+@pytest.fixture
+def view(screen: Screen, hands: SimulatedUser) -> ScaleView:  # noqa: F811
+    """Start a new scale from the existing one (300, 600, 900 and 1 200 €; no member in the third bracket)."""
+    screen.page.go_to(DuesScalesRoute())
+    screen.page.activateWindow()
+    hands.wait()
+    screen.page.scale.new_record()
+    hands.wait()
+    return screen.page.scale
+
+
+def beside(view: ScaleView) -> list[str]:
+    return [flat(f"{row.effect_label.count.text()} {row.effect_label.change.text()}") for row in view.cards[0].rows]
+
+
+def total(view: ScaleView) -> str:
+    total_widget = view.frame.panel.total
+    return flat(f"{total_widget.figure.text()} {total_widget.change.text()} {total_widget.against.whole_text()}")
+
+
+def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(
+    view: ScaleView, hands: SimulatedUser
+) -> None:
+    draft = view.frame.draft
+    assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Barème 2028", True, False)
+    assert view.frame.choice.placeholderText() == "Barème 2028"
+    view.save()
+    hands.wait(300)
+    assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Barème 2028")
+
+
+def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, hands: SimulatedUser) -> None:
+    for amount in ("300", "620", "940"):
+        hands.type(amount)
+        hands.press("Tab")
+    hands.type("1150")
+    hands.wait(300)
+    assert beside(view) == ["1 adhérent inchangé", "1 adhérent +20,00 €", "0 adhérent", "1 adhérent −50,00 €"]
+    assert total(view) == "2 070,00 € −30,00 € par rapport à 2027, soit −1,4 %"
+    assert view.frame.panel.legend.accessibleName() == "1 paie plus, 1 pareil, 1 moins"
+    assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
+    assert_accessible(view)
+    assert_no_cut_text(view)
+
+
+def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, hands: SimulatedUser) -> None:
+    hands.press("Del")
+    hands.wait(300)
+    assert total(view).startswith("1 800,00 € inchangé")
+    assert flat(view.frame.panel.left_out.text()) == "Sans l’adhérent de « Entreprises 0–9 » : son montant manque."
+    hands.click(view.cards[0].rows[1].from_edit)
+    hands.type("5")
+    hands.wait(300)
+    assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches.", {""})
+
+
+def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, hands: SimulatedUser) -> None:
+    first, second, *_others = view.cards[0].rows
+    hands.click(first.to_edit)
+    hands.press("Ctrl+A")
+    hands.type("14")
+    hands.wait(300)
+    assert second.from_edit.text() == "15"
+    assert beside(view)[:2] == ["2 adhérents −300,00 €", "0 adhérent"]
+
+
+def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, hands: SimulatedUser) -> None:
+    first = view.cards[0].rows[0]
+    hands.type("1.600")
+    assert not first.message.isVisible()
+    hands.press("Tab")
+    assert "de deux façons" in first.message.text()
+    assert first.amount.property("state") == "error"
+
+
+def test_the_year_before_says_why_it_is_not_what_was_called(view: ScaleView, hands: SimulatedUser) -> None:
+    assert not view.frame.panel.basis.isVisible()
+    add_member(view._app, "Nouvelle", headcount=3)
+    hands.wait(300)
+    assert flat(view.frame.panel.basis.text()) == (
+        "Les adhérents d’aujourd’hui, pour une année entière. L’appel de 2027 a fait 2 100,00 €."
+    )
+
+
+def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: SimulatedUser) -> None:
+    card = view.amounts.reductions
+    assert card is not None
+    hands.click(card.add_rule)
+    hands.wait(300)
+    (rule,) = card.rows
+    assert not rule.effect_label.count.text()
+    assert flat(rule.complete.text()) == "3 dates de création manquent : compléter"
+    hands.press("Tab")
+    hands.type("150")
+    hands.press("Ctrl+Return")
+    assert (rule.percent.hasFocus(), "de 1 à 100" in rule.message.text()) == (True, True)
+    rule.percent.selectAll()
+    hands.type("-25 %")
+    hands.press("Ctrl+Return")
+    assert [reduction.percent for reduction in view._app.dues.scale_detail().scales[0].reductions] == [25]
+
+
+def test_who_pays_more_is_listed_with_what_was_just_typed(view: ScaleView, hands: SimulatedUser) -> None:
+    hands.type("350")
+    view.show_member_comparison()
+    hands.wait()
+    (dialog,) = [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, ScaleComparisonDialog)]
+    dialog.list.select_filter("more")
+    assert [(row.name, row.before, row.change) for row in dialog.list.model.shown_rows()] == [
+        ("Caillou & Fils", 300, 50)
+    ]
+    dialog.reject()
+
+
+def test_the_page_is_printed_only_of_a_scale_without_fault(view: ScaleView, hands: SimulatedUser) -> None:
+    hands.press("Del")
+    hands.click(view.frame.print)
+    assert view.cards[0].rows[0].amount.hasFocus()
+    hands.type("310")
+    hands.click(view.frame.print)
+    assert preview_shown().windowTitle() == "Barème 2028"
+    preview_shown().reject()
+
+
+def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, app) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
+    """DUES-19: it proposed 1 January where the year begins in September."""
+    prepare(app)
+    with app.store.write("Sample") as unit:
+        association = unit.get(Association, 1)
+        association.year_kind, association.year_start_month = MembershipYearKind.FIXED, 9
+    shown = Screen(qtbot, app_theme, app)
+    shown.page.go_to(DuesScalesRoute())
+    shown.settle()
+    view = shown.page.scale
+    assert (view.name.text(), view.effective_on.value()) == ("Barème 2026-2027", date(2026, 9, 1))
+    for row in view.amounts.rows():
+        row.amount.set_value(Decimal(10))
+    view.save()
+    shown.settle()
+    shown.settle()
+    view.new_record()
+    assert (view.name.text(), view.effective_on.value()) == ("Barème 2027-2028", date(2027, 9, 1))
+    shown.close()
+
+
+def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    """DUES-16: from the campaign before, it was one click to the year after the next."""
+    opened.go_to(DuesRoute())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+
+    def is_offered() -> bool:
+        hands.wait(200)
+        return "Appeler l’année suivante" in [
+            action.text() for action in page.campaign.card.build_more_menu().actions()
+        ]
+
+    latest, before, *_others = get_app(opened).dues.campaign_detail().campaigns
+    assert is_offered()
+    page.campaign.card.build_years_menu().actions()[-1].trigger()
+    hands.wait(200)
+    (dialog,) = opened.findChildren(RequestAnnualDuesDialog)
+    assert dialog.early_call_note.isVisible()
+    dialog.reject()
+    page.campaign.card.year_chosen.emit(before.year)
+    assert not is_offered()
+    with get_app(opened).store.write("Sample") as unit:
+        unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
+    page.campaign.card.year_chosen.emit(latest.year)
+    assert not is_offered()
+
+
+def test_a_scale_is_voted_as_its_resolution_says_and_no_longer_once_it_is_changed(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    dues, votes = get_app(opened).dues, get_app(opened).overview.assembly_votes()
+    first = date(get_app(opened).today.year + 2, 1, 1)
+    dues.save_scale(SaveScale(name="Après", effective_on=first, lines=dues.scale_detail().scales[0].lines))
+    view = scales(opened, hands)
+    assert view.vote.pill.text.startswith("À voter le")
+    adopted = next(at for at, resolution in enumerate(votes.resolutions) if resolution.state is ResolutionState.ADOPTED)
+    view.vote.build_menu().actions()[adopted].trigger()
+    hands.wait()
+    assert view.vote.pill.text.startswith("Voté le")
+    hands.click(view.cards[0].rows[0].amount)
+    view.cards[0].rows[0].amount.selectAll()
+    hands.type("5")
+    hands.press("Ctrl+Return")
+    assert (view.vote.pill.text[:10], dues.scale_detail().scales[0].resolution_id) == ("À voter le", None)
+
+
+def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_click_away(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.resize(911, 500)
+    view = scales(opened, hands)
+    hands.press("Ctrl+N")
+    assert (view.frame.total.isVisible(), view.frame.panel.isVisible(), view.save_button.isVisible()) == (
+        True,
+        False,
+        True,
+    )
+    assert_within_reach(opened)
+    assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
+    hands.click(view.frame.detail)
+    assert view.frame.panel.isVisible()
+    hands.press("Esc")
+    assert not view.frame.panel.isVisible()
+    view.amounts.complete_requested.emit()
+    hands.wait()
+    page = opened.current_page()
+    assert isinstance(page, MembersPage)
+    assert {row.is_undated for row in page.view.shown_rows()} == {True}
+
+
+def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, hands: SimulatedUser) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
+    party_id = prepare_with_dues(app, currency="XPF")["Brume"]
+    app.dues.record_headcounts(RecordHeadcounts(counts={party_id: 30}))
+    shown = Screen(qtbot, app_theme, app)
+    for route in (HeadcountsRoute(), DuesScalesRoute()):
+        shown.page.go_to(route)
+        hands.wait()
+        shown.page.new_record()
+        hands.wait(300)
+        page_text = " ".join(label.text() for label in shown.page.findChildren(QLabel) if label.isVisible())
+        assert ("FCFP" in page_text, "€" in page_text, re.search(r"\d,\d+\sF", page_text)) == (True, False, None)
+    shown.close()
+
+
+def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleView, hands: SimulatedUser) -> None:
+    rows = view.cards[0].rows
+    for keys, reached in ((("Tab", "Tab", "Shift+Backtab"), rows[1].amount), (("Home", "Left"), rows[1].to_edit)):
+        for key in keys:
+            hands.press(key)
+        assert QApplication.focusWidget() is reached
+
+
+def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, hands: SimulatedUser) -> None:
+    dues, next_on = get_app(opened).dues, get_app(opened).overview.assembly_votes().next_on
+    assert next_on is not None
+    lines = dues.scale_detail().scales[0].lines
+    dues.save_scale(SaveScale(name="Après", effective_on=next_on.replace(day=1), lines=lines))
+    draft = dues.campaign_draft(next_on.year + 1)
+    dialog = RequestAnnualDuesDialog(opened, opened.context, draft)
+    dialog.show()
+    hands.wait()
+    assert "pas encore voté" in dialog.vote.text()
+    dialog.form.set_values({"scale_id": next(scale.id for scale in draft.scales if scale.years)})
+    dialog.form.changed.emit("scale_id")
+    assert not dialog.vote.isVisible()
+    dialog.reject()

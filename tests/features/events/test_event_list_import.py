@@ -1,0 +1,501 @@
+"""Files of ticket sites, spreadsheets and pasted texts become the right people at the right price."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime
+from pathlib import Path
+
+import pytest
+from sqlalchemy import event as sql_event
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.participant_import.column_detection import ParticipantColumn
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportAction,
+    ParticipantImportAnswers,
+)
+from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
+from secretariat.features.events.service.registration_and_check_in import RegistrationsClosedError
+from secretariat.features.members.models import Contact, Membership
+from secretariat.features.members.rules.errors import TicketListError
+from secretariat.formats.table_writer import write_table
+from tests.helpers.services.events import PARIS, draft
+from tests.helpers.services.tickets_sample import (
+    EVENTBRITE,
+    HELLOASSO,
+    NEW_EVENTBRITE,
+    TWELVE_TICKETS,
+    build_list_import,
+    describe_steps,
+    plan_list_import,
+    prepare_workshop,
+    registrations_by_name,
+    ticket,
+    write_ticket_file,
+)
+from tests.helpers.tables import assert_undoable, dump_tables
+
+pytestmark = pytest.mark.both_databases
+
+WAITING, GONE, PRESENT = RegistrationState.WAITING, RegistrationState.CANCELLED, RegistrationState.PRESENT
+DONE, UNNAMED = "Eventbrite Completed,EUR", ",".join(["Info Requested"] * 3)
+MAIL = """Bonjour Camille,
+nous viendrons à trois le 22 : Nadia Nasri,
+Julien Marchand et moi.
+Bonne journée, Céline Weber
+
+Karim Khelifi, Caillou et Fils
+Paul Martin, Atelier du Marais
+SOPHIE@caillou.example
+"""
+
+
+def rows_of(app: Application, kind: type) -> list:
+    with app.store.read() as unit:
+        rows = unit.session.query(kind).order_by(kind.id).all()
+        unit.session.expunge_all()
+        return rows
+
+
+def take_twice(app: Application, command: ImportParticipants) -> None:
+    """Take a list as one action that is undone whole; taken again, without its answers, it changes nothing."""
+    members = len(rows_of(app, Membership))
+    assert_undoable(app, lambda: app.tickets.import_participants(command))
+    before, last = dump_tables(app.store), app.history(limit=1)[0].id
+    assert app.tickets.import_participants(replace(command, answers=ParticipantImportAnswers())).plan.ticked == ()
+    assert (dump_tables(app.store), app.history(limit=1)[0].id, len(rows_of(app, Membership))) == (
+        before,
+        last,
+        members,
+    )
+
+
+def choosing(app: Application, command: ImportParticipants, figure: int) -> ImportParticipants:
+    """Return the command with choice ``figure`` (from 1) selected for every ambiguous line."""
+    asked = [step for step in plan_list_import(app, command).steps if step.action is ParticipantImportAction.CHOOSE]
+    keys = {step.id: step.choices[figure - 1].key for step in asked}
+    return replace(
+        command,
+        answers=ParticipantImportAnswers(twice=keys) if asked[0].is_twice else ParticipantImportAnswers(chosen=keys),
+    )
+
+
+def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) -> None:
+    import_plan = plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *TWELVE_TICKETS))
+    assert describe_steps(import_plan) == [
+        ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
+        ("Julien Marchand", "2 homonymes", "À choisir"),
+        ("Sophie Évrard", "E-mail", "Inscrire, rendre 45,00 €"),
+        ("Pauline Quéré", "E-mail", "Inscrire, reste 45,00 €"),
+        ("Olivier Perrot", "Invité", "Inscrire"),
+        ("Nadia Nasri", "E-mail", "Inscrire"),
+        ("Céline Weber", "Nom", "Inscrire"),
+        ("Karim Khelifi", "Nom, entreprise", "Inscrire"),
+        ("Zoé Lenoir", "Invité", "Inscrire"),
+        ("Olivier Perrot", "Billet", "En double"),
+        ("Yves Lebrun", "Invité", "Commande annulée"),
+        ("Anne Petit", "Invité", "Commande annulée"),
+    ]
+    assert (len(import_plan.ticked), import_plan.taken, import_plan.added) == (8, 0, 8)
+
+
+def test_tickets_become_the_right_people_at_the_right_price_once(app: Application, tmp_path: Path) -> None:
+    event_id = prepare_workshop(app)
+    debts = app.dues.debts()
+    file = app.tickets.read_participant_file(write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
+    take_twice(app, choosing(app, ImportParticipants(event_id=event_id, file=file), 2))
+    rows = registrations_by_name(app, event_id)
+    assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
+        "Julien Marchand": ("Corail Interactive", 45, 45),
+        "Sophie Évrard": ("Caillou & Fils", 45, 90),
+        "Pauline Quéré": ("Atelier Brume", 90, 45),
+        "Lucas Perrin": ("Nacelle", 45, 45),
+        "Olivier Perrot": ("Mairie de Clairvent", 90, 90),
+        "Nadia Nasri": ("Cobalt Sécurité", 63, 63),
+        "Céline Weber": ("Cobalt Sécurité", 45, 45),
+        "Karim Khelifi": ("Caillou & Fils", 30, 30),
+        "Zoé Lenoir": ("", 10, 10),
+    }
+    assert (rows["Julien Marchand"].options, rows["Zoé Lenoir"].tariff) == ((("Repas", "végétarien"),), "Étudiant")
+    assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
+    new = rows_of(app, Contact)[-1]
+    assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
+    assert [(registration.name, registration.left) for registration in app.tickets.refunds_due()] == [
+        ("Sophie Évrard", -45)
+    ]
+    assert app.dues.debts() == debts
+    assert plan_list_import(app, ImportParticipants(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
+
+
+def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    old = build_list_import(
+        event_id,
+        EVENTBRITE,
+        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
+        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{DONE},45.00,0,0,0,Attending,,",
+        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{DONE},90.00,0,0,0,Attending,,",
+        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{DONE},90.00,0,0,0,Not Attending,,",
+    )
+    new = build_list_import(
+        event_id,
+        NEW_EVENTBRITE,
+        "21,2027-05-29 12:00:00,Zoé,Lenoir,z@a.example,Lyon,Facture électronique,1,2027-06-15,"
+        "1,,Guest,EUR,90.00,Zoé,Lenoir,z@a.example,,9001",
+        "22,2027-05-29 12:00:00,Yves,Lebrun,y@a.example,Lyon,Dîner de gala,2,2027-06-20,"
+        "1,,Guest,EUR,90.00,Yves,Lebrun,y@a.example,,9002",
+    )
+    for command in (old, new):
+        take_twice(app, command)
+    rows = registrations_by_name(app, event_id)
+    assert {name: (row.organisation_name, row.price, row.left, row.options) for name, row in rows.items()} == {
+        "Nadia Nasri": ("Cobalt Sécurité", 45, 0, ()),
+        "Julien Marchand": ("Cobalt Sécurité", 45, 0, ()),
+        "Accompagnant de Nadia Nasri": ("", 90, 0, ()),
+        "Zoé Lenoir": ("", 90, 0, ()),
+    }
+    assert rows["Nadia Nasri"].payments[0].on == date(2027, 5, 27)
+
+
+def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_path: Path) -> None:
+    event_id = prepare_workshop(app)
+    cells = [["NASRI", "Nadia", "", "oui", "sans gluten"], ["Martin", "Paul\nÉmile", "Atelier du Marais", "", ""]]
+    write_table(tmp_path / "a.xlsx", ["Nom", "Prénom", "Société", "Payé", "Régime"], cells, title="Inscrits")
+    take_twice(app, ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(tmp_path / "a.xlsx")))
+    take_twice(
+        app,
+        build_list_import(
+            event_id,
+            "Horodateur,Adresse e-mail,Votre nom et prénom,Serez-vous présent ?,Nombre de personnes",
+            "27/05/2027 10:00:00,zoe@a.example,LENOIR Zoé,Oui,2",
+            "27/05/2027 11:00:00,yves@a.example,Yves Lebrun,Non,1",
+        ),
+    )
+    assert {
+        name: (row.price, row.paid, dict(row.options)) for name, row in registrations_by_name(app, event_id).items()
+    } == {
+        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}),
+        "Paul Émile Martin": (90, 0, {}),
+        "Zoé Lenoir": (90, 0, {}),
+        "Accompagnant de Zoé Lenoir": (90, 0, {}),
+    }
+
+
+def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application) -> None:
+    """EVENTS-01"""
+    command = ImportParticipants(event_id=prepare_workshop(app), text=MAIL)
+    import_plan = plan_list_import(app, command)
+    assert [
+        (*description[:2], MAIL[slice(*step.line.span)])
+        for description, step in zip(describe_steps(import_plan), import_plan.steps, strict=True)
+    ] == [
+        ("Nadia Nasri", "Nom", "Nadia Nasri"),
+        ("Julien Marchand", "Ses collègues", "Julien Marchand"),
+        ("Céline Weber", "Nom", "Céline Weber"),
+        ("Karim Khelifi", "Nom, entreprise", "Karim Khelifi, Caillou et Fils"),
+        ("Paul Martin", "Invité", "Paul Martin, Atelier du Marais"),
+        ("Sophie Évrard", "E-mail", "SOPHIE@caillou.example"),
+    ]
+    take_twice(app, command)
+    assert [row.price for row in app.events.registrations(command.event_id)] == [45, 45, 45, 45, 90, 45]
+
+
+def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app: Application) -> None:
+    event_id = prepare_workshop(app, capacity=2)
+    nadia, zoe, yves = (
+        TWELVE_TICKETS[5],
+        TWELVE_TICKETS[8],
+        ticket(20, "Yves Lebrun", "yves@a.example", "90,00", day="28/05/2027"),
+    )
+    first = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, yves, nadia, zoe)).plan
+    assert [step.action for step in first.steps] == [
+        ParticipantImportAction.REGISTER,
+        ParticipantImportAction.REGISTER,
+        ParticipantImportAction.WAIT,
+    ], "the oldest order first"
+    changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
+    later = build_list_import(event_id, HELLOASSO, yves, *changed, TWELVE_TICKETS[4])
+    assert [description[2] for description in describe_steps(plan_list_import(app, later))] == [
+        "Mettre à jour",
+        "Liste d’attente",
+        "Déjà en attente",
+        "Retirer l’inscription",
+    ]
+    assert [registration.name for registration in app.tickets.import_participants(later).promoted] == ["Yves Lebrun"]
+    rows = registrations_by_name(app, event_id)
+    assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (GONE, 0, WAITING)
+    assert app.tickets.import_participants(later).plan.ticked == ()
+
+
+@pytest.mark.parametrize(
+    ("figure", "paid"), [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})]
+)
+def test_a_name_on_two_paid_tickets_is_asked_about(app: Application, figure: int, paid: dict[str, int]) -> None:
+    event_id = prepare_workshop(app)
+    both = (ticket(1, "Nadia Nasri", "nadia@cobalt.example", number=number) for number in (1, 2))
+    command = build_list_import(event_id, HELLOASSO, *both)
+    assert [step.action for step in plan_list_import(app, command).steps] == [
+        ParticipantImportAction.REGISTER,
+        ParticipantImportAction.CHOOSE,
+    ]
+    take_twice(app, choosing(app, command, figure))
+    assert {name: row.paid for name, row in registrations_by_name(app, event_id).items()} == paid
+    assert plan_list_import(app, command).count(ParticipantImportAction.ALREADY) == 2, (
+        "the answer is not asked for again"
+    )
+
+
+def test_what_was_decided_by_hand_outlasts_the_file(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    for name in ("Anne Petit", "Zoé Lenoir"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name))
+    command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[4], TWELVE_TICKETS[8], TWELVE_TICKETS[10])
+    app.tickets.import_participants(command)
+    rows = registrations_by_name(app, event_id)
+    assert (rows["Anne Petit"].state, rows["Zoé Lenoir"].paid, len(rows)) == (RegistrationState.REGISTERED, 10, 3)
+    app.events.cancel_registration(rows["Olivier Perrot"].id)
+    import_plan = plan_list_import(app, command)
+    assert (import_plan.steps[0].action, import_plan.ticked) == (ParticipantImportAction.WITHDRAWN, ())
+    app.tickets.import_participants(
+        replace(command, answers=ParticipantImportAnswers(ticked={import_plan.steps[0].id: True}))
+    )
+    back = registrations_by_name(app, event_id)["Olivier Perrot"]
+    assert (back.id, back.paid, back.left) == (rows["Olivier Perrot"].id, 90, 0)
+
+
+def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    first, second = (ticket(order, "Nadia Nasri", "nadia@cobalt.example") for order in (1, 2))
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, first))
+    take_twice(app, build_list_import(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
+    (row,) = app.events.registrations(event_id)
+    assert (row.state, row.ticket, row.paid, app.tickets.refunds_due()) == (RegistrationState.REGISTERED, "2", 45, ())
+
+
+def test_after_the_event_a_list_says_who_was_there_but_a_ticket_does_not(app: Application, clock: FixedClock) -> None:
+    event_id = prepare_workshop(app, capacity=1)
+    tickets = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[5])
+    app.tickets.import_participants(tickets)
+    clock.instant = datetime(2027, 6, 15, 9, tzinfo=PARIS)
+    assert (
+        plan_list_import(app, ImportParticipants(event_id=event_id, text="Paul Martin")).steps[0].action
+        is ParticipantImportAction.WAIT
+    ), "it is running"
+    clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
+    assert plan_list_import(app, tickets).ticked == ()
+    take_twice(app, ImportParticipants(event_id=event_id, text="nasri nadia\nPaul Martin"))
+    assert [(row.state, row.arrived_at) for row in app.events.registrations(event_id)] == [(PRESENT, None)] * 2
+
+
+def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: Application) -> None:
+    command = build_list_import(
+        prepare_workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example"
+    )
+    assert command.file is not None
+    assert (command.file.has_known_headers, command.file.held) == (
+        False,
+        (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL),
+    )
+    mapped_command = replace(
+        command,
+        file=replace(
+            command.file, held=(ParticipantColumn.NAME, ParticipantColumn.ORGANISATION, ParticipantColumn.EMAIL)
+        ),
+    )
+    assert [step.participant.organisation_name for step in plan_list_import(app, mapped_command).steps] == [
+        "Cobalt Sécurité",
+        "Marais",
+    ]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    lines = (
+        ticket(1, "Zoé Lenoir", "", "-45,00"),
+        *(ticket(2, "Yves Lebrun", "", amount) for amount in ("45,00", "-45,00")),
+        *(ticket(3, "Anne Petit", "", amount) for amount in ("45,00", "-15,00")),
+        ticket(4, "Luc Roy", "", status="Non payé"),
+        ticket(5, "Paul Martin", "", status="Contesté"),
+        ticket(6, "Marc Fontanel", "", status="Non remboursé"),
+    )
+    take_twice(app, build_list_import(event_id, HELLOASSO, *lines))
+    take_twice(
+        app, build_list_import(event_id, "Nom;Prénom;Montant;Payé", "Joubert;Samuel;90;non", "Toumi;Yasmine;90;oui")
+    )
+    assert {name: row.paid for name, row in registrations_by_name(app, event_id).items()} == {
+        "Anne Petit": 30,
+        "Luc Roy": 0,
+        "Paul Martin": 0,
+        "Marc Fontanel": 45,
+        "Samuel Joubert": 0,
+        "Yasmine Toumi": 90,
+    }
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: FixedClock) -> None:
+    event_id = prepare_workshop(app)
+    clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
+    lines = (ticket(1, "Luc Roy", "", status="Scanné"), ticket(2, "Zoé Lenoir", "", status="Non scanné"))
+    assert [step.action for step in plan_list_import(app, build_list_import(event_id, HELLOASSO, *lines)).steps] == [
+        ParticipantImportAction.PRESENT,
+        ParticipantImportAction.REGISTER,
+    ]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_the_rest_to_pay(app: Application) -> None:
+    command = build_list_import(
+        prepare_workshop(app), HELLOASSO, ticket(1, "Luc Roy", "", "40,00", tariff="Tarif non-adhérent")
+    )
+    assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire, reste 50,00 €")]
+
+
+def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    with pytest.raises(InvalidParticipantListError, match="Ligne 3"):
+        app.tickets.import_participants(
+            build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1], ticket(3, "Paul Martin", "", "quarante"))
+        )
+    assert app.events.registrations(event_id) == ()
+    app.events.cancel_event(event_id)
+    with pytest.raises(RegistrationsClosedError):
+        app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Paul Martin"))
+
+
+def test_tickets_are_no_list_of_members_and_find_their_event(app: Application, tmp_path: Path) -> None:
+    event_id = prepare_workshop(app)
+    sooner = app.events.create_event(draft("Visite", date(2027, 6, 3)))
+    for name, first in (("export-facture.csv", event_id), ("billets 2027-06-15.csv", event_id), ("a.csv", sooner)):
+        file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS, name=name)
+        assert app.tickets.guess_events_for_file(file)[0].id == first
+    with pytest.raises(TicketListError):
+        app.imports.import_file(file)
+
+
+def test_a_long_list_asks_no_more_of_the_database_than_a_short_one(app: Application) -> None:
+    prepare_workshop(app)
+    asked: list[object] = []
+    sql_event.listen(app.store.engine, "before_cursor_execute", lambda *given: asked.append(given[2]))
+    counts = []
+    for count in (3, 3, 300):
+        event_id = app.events.create_event(draft(on=date(2027, 6, 15)))
+        names = ("".join("bcdfghjklm"[int(digit)] + "a" for digit in f"{count + at}") for at in range(count))
+        command = build_list_import(
+            event_id, HELLOASSO, *(ticket(at + 1, f"Zoé {name}", "") for at, name in enumerate(names))
+        )
+        asked.clear()
+        assert len(app.tickets.import_participants(command).added_ids) == count
+        counts.append(len(asked))
+    assert counts[1] == counts[2]
+
+
+def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    rows = (
+        "Nom;Prénom;Société;Payé",
+        "Somme;Paul;Total;90",
+        "Total;;;85",
+        "Sous-total adhérents;;;45",
+        ";;TOTAL :;85",
+        "Total Général;;;85",
+        "12 inscrits;;;",
+        "Nombre de participants;12;;",
+        "Reste à payer;;;5",
+    )
+    pasted = (
+        ImportParticipants(event_id=event_id, text="\n".join(lines).replace(";", "\t")) for lines in (rows, rows[1:])
+    )
+    for command in (build_list_import(event_id, *rows), *pasted):
+        assert [step.name for step in plan_list_import(app, command).steps] == ["Paul Somme"]
+    firms = build_list_import(event_id, rows[0], "Total Énergies;;;90", "NB Conseil;;;90")
+    assert len(plan_list_import(app, firms).steps) == 2
+
+
+def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application) -> None:
+    import_plan = plan_list_import(
+        app,
+        build_list_import(
+            prepare_workshop(app),
+            "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
+            "1,Nadia Nasri,1,Member,47.37,1.87,0.50",
+            "2,Sam Ortiz,1,Guest,90.00,3.00,1.00",
+            "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00",
+            "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
+        ),
+    )
+    assert [(step.money, step.left) for step in import_plan.steps] == [(45, 0), (90, 0), (90, 0), (90, 0), (10, 0)]
+
+
+def test_a_promo_code_is_taken_off_once(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    for promo in ("10,00", "-10,00"):
+        sold = ticket(1, "Ulysse Perrot", "u@a.example", "90,00", tariff="Non adhérent", promo=promo)
+        (step,) = plan_list_import(app, build_list_import(event_id, HELLOASSO, sold)).steps
+        assert (step.money, step.left) == (80, 0)
+
+
+def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
+    lines = (ticket(1, "Luc Roy", "", f"{sign}45,00", lunch=f"{sign}18,00") for sign in ("", "-"))
+    assert not plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *lines)).ticked
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("comes", ["with its sale", "in a later whole file", "alone"])
+@pytest.mark.parametrize(
+    ("sold", "back", "left"), [("45,00", "-15,00", 30), ("45,00", "-30,00", 15), ("90,00", "-45,00", 45)]
+)
+def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
+    app: Application, comes: str, sold: str, back: str, left: int
+) -> None:
+    event_id = prepare_workshop(app)
+    sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, back))
+    whole, alone = build_list_import(event_id, HELLOASSO, sale, refund), build_list_import(event_id, HELLOASSO, refund)
+    if comes != "with its sale":
+        app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
+    take_twice(app, alone if comes == "alone" else whole)
+    row = registrations_by_name(app, event_id)["Sophie Évrard"]
+    assert (row.state, row.price, row.paid) == (RegistrationState.REGISTERED, left, left)
+    assert plan_list_import(app, whole).ticked == plan_list_import(app, alone).ticked == ()
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("way", ["register", "add_walk_in"])
+def test_who_withdrew_and_comes_after_all_has_paid_once(app: Application, way: str) -> None:
+    event_id = prepare_workshop(app)
+    app.tickets.import_participants(
+        build_list_import(event_id, HELLOASSO, ticket(1, "Zoé Lenoir", "", "90,00", lunch="18,00"))
+    )
+    before = registrations_by_name(app, event_id)["Zoé Lenoir"]
+    app.events.cancel_registration(before.id)
+    assert_undoable(app, lambda: getattr(app.events, way)(RegisterParticipant(event_id=event_id, name="Zoé Lenoir")))
+    (row,) = app.events.detail(event_id).registrations
+    assert (row.paid, row.left, row.options) == (108, 0, before.options)
+
+
+def test_a_ticket_whose_day_is_none_is_read_all_the_same(app: Application) -> None:
+    command = build_list_import(prepare_workshop(app), "Nom;Date de la commande", "Luc Roy;0/05/2027 14:25")
+    assert len(plan_list_import(app, command).steps) == 1
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("has_withdrawn", [False, True])
+def test_refunds_are_noted_as_they_were_made_in_any_order_of_rows(app: Application, has_withdrawn: bool) -> None:
+    event_id = prepare_workshop(app)
+    sale, first, second = (ticket(1, "Zoé Lenoir", "", amount) for amount in ("90,00", "-15,00", "-20,00"))
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
+    if has_withdrawn:
+        app.events.cancel_registration(registrations_by_name(app, event_id)["Zoé Lenoir"].id)
+    for lines in ((first, sale), (second, first, sale), (second,), (first, second, first, sale)):
+        app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
+    (row,) = app.events.detail(event_id).registrations
+    assert ([payment.amount for payment in row.payments], row.price) == (
+        [90, -15, -20, -15],
+        90 if has_withdrawn else 40,
+    )

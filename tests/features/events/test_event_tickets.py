@@ -1,0 +1,253 @@
+"""A place at an event: its name put right, its tariff and options, its money, and the line of the bank that is it."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import DuplicatePaymentError, ValidationError
+from secretariat.features.accounting.rules import PeriodLockedError
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rules.match_proposal_types import MatchProof
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.tickets_and_participant_import import (
+    EditRegistration,
+    ImportParticipants,
+    RenameReason,
+    SetTicketTypes,
+)
+from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
+from secretariat.features.events.queries.registration_balances import load_period_ticket_payments
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rules.ticket_prices_and_balances import TicketType
+from secretariat.features.events.service.ticket_edits_and_payments import NoOverpaymentError
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.event_tickets import again, listed, pay
+from tests.helpers.services.tickets_sample import (
+    HELLOASSO,
+    TWELVE_TICKETS,
+    build_list_import,
+    encode_lines,
+    prepare_workshop,
+    registrations_by_name,
+)
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+TICKET_TYPES = (TicketType("Déjeuner", Decimal(18)), TicketType("Étudiant", Decimal(10), is_tariff=True))
+
+
+def edit(app: Application, row: RegistrationRow, **changes: Any) -> RegistrationRow:
+    shown = {"name": row.name, "organisation_name": row.organisation_name, "email": row.email}
+    app.tickets.edit_registration(EditRegistration(registration_id=row.id, version=row.version, **shown | changes))
+    return again(app, row)
+
+
+def refused(call: Any) -> list[str]:
+    with pytest.raises(ValidationError) as error:
+        call()
+    return list(error.value.errors)
+
+
+def test_a_guest_whose_name_is_put_right_is_the_member_that_they_are(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    app.events.register(RegisterParticipant(event_id=event_id, name="Nadya Nasry"))
+    (row,) = app.events.registrations(event_id)
+    right = assert_undoable(app, lambda: edit(app, row, name="nadia nasri"))
+    assert (row.price, right.name, right.organisation_name, right.price) == (90, "Nadia Nasri", "Cobalt Sécurité", 45)
+    assert right.person_id is not None
+
+
+def test_a_known_name_changes_only_once_it_is_said_why(app: Application) -> None:
+    _event_id, row = listed(app, "Nadia Nasri\nSophie Évrard")
+    assert refused(lambda: edit(app, row, name="Nadia Nasry")) == ["renaming"]
+    spelt = edit(app, row, name="Nadia Nasry", renaming=RenameReason.MISSPELT)
+    assert (
+        [person.person_id for person in app.events.search_people("nadia nasry")] == [row.person_id] == [spelt.person_id]
+    )
+    twice = {"name": "Sophie Évrard", "organisation_name": "", "renaming": RenameReason.REPLACED}
+    assert refused(lambda: edit(app, spelt, **twice)) == ["name"]
+    other = edit(app, spelt, name="Céline Weber", renaming=RenameReason.REPLACED)
+    assert (other.person_id != row.person_id, other.email, other.price) == (True, "celine@cobalt.example", 45)
+    assert app.events.search_people("nadia")[0].name == "Nadia Nasry", "who was replaced keeps her record"
+    for wrong in ({"name": "12"}, {"email": "x@"}, {"price": Decimal(-1)}, {"price": Decimal("0.001")}):
+        assert refused(lambda wrong=wrong: edit(app, other, **wrong)) == list(wrong)
+
+
+def test_a_tariff_stands_for_the_price_and_an_option_adds_to_it(app: Application) -> None:
+    event_id, row = listed(app, "Paul Martin")
+    command = SetTicketTypes(event_id=event_id, ticket_types=TICKET_TYPES, late_pay_as_guests=True)
+    assert_undoable(app, lambda: app.tickets.set_ticket_types(command))
+    assert (app.events.detail(event_id).ticket_types, again(app, row).price) == (TICKET_TYPES, 90)
+    assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 28
+    cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
+    app.tickets.import_participants(ImportParticipants(event_id=event_id, text=cells))
+    assert {name: registration.price for name, registration in registrations_by_name(app, event_id).items()} == {
+        "Paul Martin": 28,
+        "Zoé Lenoir": 10,
+        "Nadia Nasri": 63,
+    }
+    wrongs = {
+        TicketType("déjeuner"): "name_2",
+        TicketType("", Decimal(1)): "name_2",
+        TicketType("A", Decimal(-1)): "price_2",
+    }
+    for wrong, field in wrongs.items():
+        with pytest.raises(ValidationError) as error:
+            SetTicketTypes(event_id=event_id, ticket_types=(*TICKET_TYPES, wrong), late_pay_as_guests=True)
+        assert list(error.value.errors) == [field]
+
+
+@pytest.mark.parametrize(("is_minded", "price"), [(True, 90), (False, 45)])
+def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(app: Application, is_minded: bool, price: int) -> None:
+    event_id = prepare_workshop(app)
+    app.tickets.set_ticket_types(SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=is_minded))
+    placed = app.events.register(RegisterParticipant(event_id=event_id, name="Atelier Brume"))
+    assert (placed.is_late, app.events.registrations(event_id)[0].price) == (is_minded, price)
+
+
+def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) -> None:
+    _event_id, row = listed(app, "Pauline Quéré")
+    dues = (app.dues.debts(), app.dues.payments())
+    assert assert_undoable(app, lambda: pay(app, row, 50)).left == 40
+    assert app.events.check_in(row.id).left == 40
+    app.events.cancel_registration(row.id)
+    assert again(app, row).left == -50
+    assert refused(lambda: pay(app, row, 60, is_refund=True)) == refused(lambda: pay(app, row, 0)) == ["amount"]
+    assert refused(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
+    back = pay(app, row, 30, is_refund=True)
+    assert_undoable(app, lambda: app.tickets.keep_overpaid(row.id))
+    assert (back.left, again(app, row).left, again(app, row).paid) == (-20, 0, 20)
+    with pytest.raises(NoOverpaymentError):
+        app.tickets.keep_overpaid(row.id)
+    assert_undoable(app, lambda: app.tickets.delete_payment(back.payments[-1].id))
+    assert (again(app, row).left, (app.dues.debts(), app.dues.payments())) == (-30, dues)
+
+
+@pytest.mark.parametrize("is_bank_first", [False, True])
+def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Application, is_bank_first: bool) -> None:
+    event_id = prepare_workshop(app)
+    lines = TWELVE_TICKETS[8:9] if is_bank_first else TWELVE_TICKETS[5:7]
+    order = "6;27/05/2027;Validé;" + ("zoe@courriel.example;10,00" if is_bank_first else "nadia@cobalt.example;108,00")
+    if is_bank_first:
+        app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
+        edit(app, registrations_by_name(app, event_id)["Zoé Lenoir"], price=Decimal(10))
+    else:
+        app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
+    headers = "Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
+    app.bank.import_file(encode_lines(headers, order), file_name="paiements.csv")
+    (line,) = app.bank.unmatched_lines()
+    assert line.proposals[0].proof is MatchProof.TICKET
+    accept_first_proposals(app, line)
+    import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
+    assert {step.left for step in import_plan.steps} == {0}
+    assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 2)}
+
+
+def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app: Application) -> None:
+    event_id, row = listed(app, "Nadia Nasri\nCéline Weber")
+    pay(app, row, 45, "transfer")
+    debts = app.dues.debts()
+    (line,) = import_bank_lines(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00")
+    assert not line.is_certain
+    accept_first_proposals(app, line)
+    assert ([registration.paid for registration in app.events.registrations(event_id)], app.dues.debts()) == (
+        [45, 45],
+        debts,
+    )
+    app.bank.unmatch(line.id)
+    assert [registration.paid for registration in app.events.registrations(event_id)] == [45, 0]
+
+
+def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Céline Weber"))
+    added = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS[1:3])).added_ids
+    letters = app.event_letters.prepare_mailing(event_id, REGISTRATION.name, added)
+    asked = {
+        letters.people[addressee.party_id].name: letters.build_extra_values(addressee)["price_due"]
+        for addressee in letters.addressees
+    }
+    assert asked == {"Sophie Évrard": "", "Pauline Quéré": "45,00\u00a0€"}
+
+
+def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Application) -> None:
+    event_id = prepare_workshop(app, capacity=1)
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[2]))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Oscar Neuville", email="pauline@brume.example"))
+
+    def written(kind: str) -> list[str]:
+        letters = app.event_letters.prepare_mailing(event_id, kind)
+        return [
+            str(letters.build_letter(addressee, by_email=True).parts).replace("\\xa0", " ")
+            for addressee in letters.addressees
+        ]
+
+    confirmed, waiting = written(REGISTRATION.name)
+    assert "Oscar Neuville" in waiting
+    assert "cher adhérent" not in waiting
+    assert "la personne nommée ci-dessous est sur la liste d’attente" in waiting
+    assert "90,00 €, dont 45,00 € déjà reçus : il reste 45,00 €. Merci de régler" in confirmed
+    assert "Pauline Quéré" in written(REMINDER.name)[0]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
+    _event_id, row = listed(app, "Pauline Quéré")
+    pay(app, row, 40)
+    with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
+        pay(app, row, 40, "cheque")
+    with pytest.raises(DuplicatePaymentError, match="40"):
+        pay(app, row, 90, paid=row.paid)
+    assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
+    with pytest.raises(DuplicatePaymentError):
+        pay(app, row, 40, paid_on=date(2027, 5, 3))
+    assert pay(app, row, 40, is_another=True).left == -30
+    pay(app, row, 30, is_refund=True)
+    with pytest.raises(DuplicatePaymentError):
+        pay(app, row, 30, is_refund=True, paid_on=date(2027, 5, 3))
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_payment_noted_by_hand_is_that_of_its_ticket(app: Application) -> None:
+    noted = {"Léa Durandal": (90, "card"), "Zoé Lenoir": (90, "cheque"), "Yves Moitié": (45, "card")}
+    event_id, _row = listed(app, "\n".join(noted))
+    text = "Référence commande\tStatut de la commande\tNom\tNuméro de billet\tMontant tarif\tMoyen de paiement"
+    for at, (name, (amount, method)) in enumerate(noted.items()):
+        pay(app, registrations_by_name(app, event_id)[name], amount, method)
+        text += f"\n12{at}\tValidé\t{name}\t45{at}\t{amount},00\tCarte bancaire"
+    command = ImportParticipants(event_id=event_id, text=text)
+    steps = assert_undoable(app, lambda: app.tickets.import_participants(command)).plan.steps
+    rows = [registrations_by_name(app, event_id)[name] for name in noted]
+    assert [row.left for row in rows] == [step.left for step in steps] == [0, -90, 0]
+    assert [(payment.ticket, payment.is_online) for payment in rows[0].payments] == [("450", True)]
+    assert not app.tickets.import_participants(command).plan.ticked
+
+
+def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
+    def printed() -> object:
+        with app.store.read() as unit:
+            return load_period_ticket_payments(unit.session, date.min, last_on)
+
+    last_on, (event_id, row) = date(2027, 5, 31), listed(app, "Paul Martin")
+    (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
+    entry, before = app.history()[0].id, printed()
+    app.accounting.lock(last_on)
+    for change in (
+        lambda: app.tickets.delete_payment(noted.id or 0),
+        lambda: app.undo(entry),
+        lambda: pay(app, row, 5, paid_on=last_on),
+    ):
+        with pytest.raises(PeriodLockedError):
+            change()
+    app.bank.import_file("Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv")
+    (line,) = app.bank.unmatched_lines()
+    app.bank.match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
+    assert any(payment.is_at_bank for payment in again(app, row).payments)
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
+    assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90
+    assert printed() == before

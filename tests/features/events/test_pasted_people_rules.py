@@ -1,0 +1,223 @@
+"""Whom a pasted text names, who they are, and the arithmetic of a place."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.catering_counts import count_catering_requests
+from secretariat.features.events.rules.participant_import.directory_index import (
+    DirectoryIndex,
+    IndexedFirm,
+    IndexedPerson,
+)
+from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.person_matching import (
+    ParticipantMatchReason,
+    match_participants,
+)
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportAction,
+    ParticipantImportAnswers,
+    ParticipantImportContext,
+)
+from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
+from secretariat.features.events.rules.ticket_prices_and_balances import (
+    TicketPaymentEntry,
+    TicketType,
+    sum_ticket_payments,
+)
+
+TODAY = date(2027, 6, 1)
+DIRECTORY = DirectoryIndex(
+    (
+        IndexedPerson(1, "Yasmine Toumi", 10, "Quai Libre", emails=("yasmine@quai.example",)),
+        IndexedPerson(2, "Julien Marchand", 11, "Cobalt Sécurité"),
+        IndexedPerson(3, "Julien Marchand", 12, "Corail"),
+    ),
+    (
+        IndexedFirm(10, "Quai Libre"),
+        IndexedFirm(11, "Cobalt Sécurité"),
+        IndexedFirm(12, "Corail", email="contact@corail.example"),
+    ),
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "people"),
+    [
+        (
+            "- Paul Martin, Atelier du Marais\nJulie Petit <julie@quai.example>; Quai Libre\n\n"
+            "Marc Fontanel\tDioptrix\n12/03",
+            ["Paul Martin|Atelier du Marais|", "Julie Petit|Quai Libre|julie@quai.example", "Marc Fontanel|Dioptrix|"],
+        ),
+        ("Samuel Joubert; Yasmine Toumi", ["Samuel Joubert||", "Yasmine Toumi||"]),
+        ("Samuel Joubert, Yasmine Toumi, Zoé Lenoir", ["Samuel Joubert||", "Yasmine Toumi||", "Zoé Lenoir||"]),
+        ("Samuel Joubert et Zoé Lenoir (Corail)", ["Samuel Joubert|Corail|", "Zoé Lenoir|Corail|"]),
+        ("Luc Roy <s@a.example>; Zoé Lenoir <z@b.example>", ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"]),
+        ('"Roy, Luc" <s@a.example>, Xiu Li <z@b.example>;', ["Luc Roy||s@a.example", "Xiu Li||z@b.example"]),
+        ("Samuel Joubert <s@a.example>; Canal+", ["Samuel Joubert|Canal+|s@a.example"]),
+        ("a@a.example; b@b.example.", ["||a@a.example", "||b@b.example"]),
+        ("MARTIN\tPaul\tDioptrix\tp@a.example\t06 12 34 56 78", ["Paul Martin|Dioptrix|p@a.example"]),
+        ("Samuel Joubert + 1", ["Samuel Joubert||", "Accompagnant de Samuel Joubert||"]),
+        ("2. Julie Petit (+ conjoint), Canal+", ["Julie Petit|Canal+|", "Accompagnant de Julie Petit||"]),
+        ("M. et Mme Durand", ["Durand||", "Accompagnant de Durand||"]),
+        (
+            "- Paul Roy <p@corail.example>, végétarien\nLuc Roy, sans gluten, Dioptrix\nZoé Lenoir (excusée)",
+            ["Paul Roy||p@corail.example", "Luc Roy|Dioptrix|", "Zoé Lenoir||"],
+        ),
+        ("Paul Roy <p@corail.example>, arrive tard", ["Paul Roy||p@corail.example"]),
+        ("Luc Roy, Menuiserie Dubois", ["Luc Roy|Menuiserie Dubois|"]),
+        ("Samuel Joubert + Zoé Lenoir", ["Samuel Joubert||", "Zoé Lenoir||"]),
+        (
+            "Nous serons là avec Luc Roy <s@a.example> et Zoé Lenoir (z@b.example).",
+            ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"],
+        ),
+        ("Bonjour Yasmine Toumi,\nvoici les inscrits :\nnous serons ravis de venir\nMerci ! Cordialement", []),
+        (
+            "Objet : Atelier\n> Merci d'inscrire Paul Le Goff et yasmine toumi.\n\nCordialement,\n\nZoé Lenoir\n"
+            "Directrice Générale\nQuai Libre\n12 rue Victor Hugo\nzoe.lenoir@quai.example\nTél : 05 45 00 00 00",
+            ["Paul Le Goff||", "Yasmine Toumi||", "Zoé Lenoir||zoe.lenoir@quai.example"],
+        ),
+    ],
+)
+def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
+    assert [
+        f"{person.name}|{person.organisation}|{person.email}" for person in parse_participant_text(text, DIRECTORY)
+    ] == people
+
+
+@pytest.mark.parametrize(
+    ("text", "coming"),
+    [
+        ("Luc Roy viendra. Par contre Zoé Lenoir ne viendra pas.", ["Luc Roy"]),
+        ("Zoé Lenoir ne pourra finalement pas venir, Luc Roy la remplace", ["Luc Roy"]),
+        ("Luc Roy sera présent, Zoé Lenoir est excusée", ["Luc Roy"]),
+        ("Merci d'inscrire Luc Roy, Zoé Lenoir ne sera pas là", ["Luc Roy"]),
+        ("Merci de désinscrire Zoé Lenoir et d’inscrire Luc Roy", ["Luc Roy"]),
+        ("Zoé Lenoir (absente)\nLuc Roy, Corail", ["Luc Roy"]),
+        ("Hélas Luc Roy, Paul Martin et Zoé Lenoir ne viendront pas", []),
+        ("Excusés : Luc Roy, Zoé Lenoir", []),
+        ("Luc Roy ne mange pas de porc", ["Luc Roy"]),
+    ],
+)
+def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str]) -> None:
+    steps = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    ).steps
+    assert [step.name for step in steps if step.action is not ParticipantImportAction.DECLINED] == coming
+    assert steps
+
+
+@pytest.mark.parametrize(
+    ("line", "by", "person_id"),
+    [
+        ("toumi yasmine", ParticipantMatchReason.NAME, 1),
+        ("Toumi, Yasmine", ParticipantMatchReason.NAME, 1),
+        ("YASMINE@quai.example", ParticipantMatchReason.EMAIL, 1),
+        ("Mme Yasmine TOUMI; quai", ParticipantMatchReason.NAME_AND_FIRM, 1),
+        ("Julien Marchand, COBALT SECURITE SAS", ParticipantMatchReason.NAME_AND_FIRM, 2),
+        ("Lucas Perrin <lucas@quai-libre.example>", ParticipantMatchReason.NEW_CONTACT, None),
+        ("contact@corail.example", ParticipantMatchReason.EMAIL, None),
+        ("Corail", ParticipantMatchReason.NAME, None),
+    ],
+)
+def test_a_line_finds_whom_it_names(line: str, by: ParticipantMatchReason, person_id: int | None) -> None:
+    (recognised,) = match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY)
+    assert (recognised.reason, recognised.is_sure, recognised.choices[0].person_id) == (by, True, person_id)
+
+
+@pytest.mark.parametrize(
+    ("line", "by"),
+    [
+        ("Julien Marchand", ParticipantMatchReason.NAMESAKES),
+        ("Yasmine Toumi, Dioptrix", ParticipantMatchReason.OTHER_FIRM),
+        ("Yasmine Toumy, Quai Libre", ParticipantMatchReason.NEAR),
+        ("Paul Toumi <yasmine@quai.example>", ParticipantMatchReason.NEAR),
+        ("Paul Martin <yasmine@quai.example>", ParticipantMatchReason.PAYER),
+    ],
+)
+def test_a_doubt_is_asked_and_never_ticked(line: str, by: ParticipantMatchReason) -> None:
+    (step,) = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    ).steps
+    assert (step.reason, step.action, step.is_ticked, len(step.choices) > 1) == (
+        by,
+        ParticipantImportAction.CHOOSE,
+        False,
+        True,
+    )
+
+
+def test_a_wish_behind_a_name_is_kept_as_a_note() -> None:
+    assert [person.note for person in parse_participant_text("Luc Roy, Corail, végétarien", DIRECTORY)] == [
+        "végétarien"
+    ]
+
+
+def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> None:
+    text = "Paul Martin <a@a.example>\nPaul Martin <b@b.example>\nPaul Martin"
+    import_plan = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    )
+    assert [step.action for step in import_plan.steps] == [
+        ParticipantImportAction.REGISTER,
+        ParticipantImportAction.CHOOSE,
+        ParticipantImportAction.TWICE,
+    ]
+
+
+_BITS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.example", "@", "M.", "et", "+", "Merci")
+
+
+@settings(max_examples=150, deadline=None)
+@given(st.lists(st.sampled_from((*_BITS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
+def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: list[str], capacity: int) -> None:
+    for text in ("".join(bits), " ".join(bits)):
+        lines = parse_participant_text(text, DIRECTORY)
+        import_plan = plan_participant_import(
+            ParticipantImportContext(lines=match_participants(lines, DIRECTORY), capacity=capacity, today=TODAY),
+            ParticipantImportAnswers(),
+        )
+        assert len({step.id for step in import_plan.steps}) == len(lines)
+        assert all(step.name == " ".join(step.name.split()) != "" for step in import_plan.steps)
+        assert (
+            sum(step.registration.state is RegistrationState.REGISTERED for step in import_plan.ticked)
+            == import_plan.added
+            <= capacity
+        )
+
+
+@given(st.lists(st.tuples(st.integers(1, 500), st.sampled_from(PaymentMethod), *[st.booleans()] * 2), max_size=6))
+def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, PaymentMethod, bool, bool]]) -> None:
+    noted = [
+        TicketPaymentEntry(Decimal(amount), TODAY, method, is_online, id=1)
+        for amount, method, is_online, _is_seen in paid
+    ]
+    seen = [payment._replace(id=None) for payment, (*_fields, is_seen) in zip(noted, paid, strict=True) if is_seen]
+    assert (sum_ticket_payments([*noted, *seen]), sum_ticket_payments(seen)) == tuple(
+        sum(payment.amount for payment in one) for one in (noted, seen)
+    )
+
+
+def test_a_caterer_is_told_of_food_and_of_nothing_else() -> None:
+    answers = [{"Repas": "Végétarien", "Téléphone": "06"}, {"repas": "vegetarien", "Visite": "Oui"}, {"Repas": "Non"}]
+    assert count_catering_requests([TicketType("Visite")], answers) == {
+        "Visite": [("Oui", 1)],
+        "Repas": [("Végétarien", 2)],
+    }

@@ -1,0 +1,165 @@
+"""In the window: the door opened to telephones and closed, a badge scanned, the half-days ticked from their sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import time, timedelta
+from urllib.parse import urlsplit
+
+import pytest
+import zxingcpp
+from PIL import Image
+from PySide6.QtCore import QCoreApplication, QEvent
+from PySide6.QtGui import QImage
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.rules import EventKind
+from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
+from secretariat.features.mobile_checkin.server import MobileCheckInServer
+from secretariat.features.mobile_checkin.ui import qr_code_window as mobile_checkin_window
+from secretariat.features.mobile_checkin.ui.qr_code_window import MobileCheckInWindow
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.theme import Theme
+from tests.helpers.services.events import draft
+from tests.helpers.services.mobile_checkin import exchange, gesture, request
+from tests.helpers.ui.events_page import Screen, app, clock, show
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.trainings import find_training
+from tests.helpers.ui.windows import settle
+
+__all__ = ["app", "clock"]  # fixtures
+
+
+@pytest.fixture(autouse=True)
+def networks(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
+    """Make loopback the only local network."""
+    interfaces = [("127.0.0.1", "Wi-Fi")]
+    monkeypatch.setattr(mobile_checkin_window, "list_local_networks", lambda: list(interfaces))
+    return interfaces
+
+
+@pytest.fixture
+def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Screen]:
+    """Show a training event held today from 8:00 to 17:00, with two participants."""
+    event_id = app.events.create_event(draft("Le RGPD", kind=EventKind.TRAINING, starts=time(8), ends=time(17)))
+    for name in ("Paul Martin", "Zoé Aubert"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name))
+    shown = show(qtbot, app_theme, app)
+    yield shown
+    shown.page.panel.check_in.phones.close_keeping()
+
+
+def open_door(screen: Screen, hands: SimulatedUser) -> MobileCheckInWindow:
+    hands.click(screen.page.panel.check_in.phones.button)
+    screen.settle()
+    (window,) = screen.page.panel.check_in.phones.windows.values()
+    return window
+
+
+def assert_nothing_listens(door: MobileCheckInServer) -> None:
+    with pytest.raises(ConnectionRefusedError):
+        request(door)
+
+
+def test_the_door_listens_as_long_as_its_window_is_open(
+    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+) -> None:
+    window, panel = open_door(screen, hands), screen.page.panel
+    door, picture = window.server, window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
+    seen = Image.frombytes("RGBA", (picture.width(), picture.height()), bytes(picture.constBits())).convert("L")
+    assert [code.text for code in zxingcpp.read_barcodes(seen)] == [door.link]
+    exchange(door, gesture("in", person=panel.detail.registrations[0].id))
+    screen.settle()
+    window.refresh()
+    assert (panel.detail.row.counts.present, window.phones.text()) == (1, "1 téléphone connecté")
+    clock.instant += timedelta(minutes=1)
+    window.refresh()
+    assert window.silent.text().startswith("Téléphone 1 ne répond plus")
+    for looked_at in (assert_accessible, assert_no_cut_text, assert_within_reach):
+        looked_at(window)
+    hands.press("Esc")
+    assert (door.is_open, panel.check_in.phones.button.text()) == (True, "La porte est ouverte")
+    assert panel.check_in.field.hasFocus()
+    assert open_door(screen, hands) is window
+    hands.click(window.close_button)
+    assert_nothing_listens(door)
+    assert panel.check_in.phones.button.text() == "Ouvrir la porte"
+
+
+def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
+    screen: Screen, app: Application
+) -> None:
+    event_id = app.events.create_event(draft(starts=time(22), ends=time(23), capacity=1))
+    wrong = app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Paul Erreur"))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Attend", email="zoe@quai.example"))
+    window = MobileCheckInWindow(screen.context, app.events.detail(event_id).row, screen.page)
+    screen.settle()
+    check_out = gesture("out", person=wrong.registration_id, version=wrong.version)
+    reply = exchange(window.server, check_out, check_out)["answers"][check_out["id"]]
+    window.refresh()
+    window.close()
+    assert (reply["tone"], "Zoé Attend" in reply["detail"], "@" in reply["detail"]) == ("warn", True, False)
+    (notice,) = screen.notices
+    assert (notice.kind, notice.action) == ("warning", "Écrire")
+    assert notice.text.endswith("Zoé Attend · zoe@quai.example")
+
+
+def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
+    screen: Screen, hands: SimulatedUser, networks: list[tuple[str, str]]
+) -> None:
+    wifi = networks.pop()
+    window = open_door(screen, hands)
+    assert (window.server, window.code.isVisible(), "aucun réseau local" in window.trouble.text()) == (
+        None,
+        False,
+        True,
+    )
+    networks.append(wifi)
+    window.refresh()
+    screen.settle()
+    door = window.server
+    assert urlsplit(window.code.link).hostname == "127.0.0.1"
+    networks.clear()
+    window.refresh()
+    assert (window.server, "a quitté le réseau" in window.trouble.text()) == (door, True)
+
+
+def test_no_door_outlives_its_association(opened: MainWindow) -> None:
+    page, detail = find_training(opened)
+    button = page.panel.check_in.phones
+    button.set_event(detail.row)
+    button.open_mobile_checkin()
+    settle(opened)
+    door = button.windows[detail.row.id].server
+    opened.close_pages()
+    assert_nothing_listens(door)
+    QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+
+
+def test_a_badge_is_scanned_at_the_laptop(screen: Screen, hands: SimulatedUser, app: Application) -> None:
+    panel = screen.page.panel
+    hands.type(app.attendance.build_badges(panel.detail.row.id).badges[0].token, into=panel.check_in.field)
+    hands.press("Return")
+    screen.settle()
+    assert panel.check_in.result.text.text().startswith("Zoé Aubert est")
+
+
+def test_the_signed_sheet_is_typed_with_arrows_and_space(
+    screen: Screen, hands: SimulatedUser, app: Application
+) -> None:
+    hands.click(screen.page.panel.half_days)
+    screen.settle()
+    dialog = screen.page.window().findChild(HalfDaysDialog)
+    hands.press("Space", "Down", "Space")  # everybody this morning, but the first
+    screen.settle()
+    detail = dialog.grid.presences.detail
+    assert {row.name: len(detail.attended[row.id]) for row in detail.people} == {"Zoé Aubert": 0, "Paul Martin": 1}
+    hands.press("Right", "Space")
+    screen.settle()
+    assert dialog.problems.isVisible(), "the afternoon has not begun"
+    assert dialog.grid.presences.detail == detail
+    hands.press("Esc")

@@ -1,0 +1,108 @@
+"""What the Événements tab tells without being asked: doubtful days, what tells one event from another, and prices."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+from PySide6.QtGui import QPainter, QPixmap
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.db.change_feed import Changes
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.rules import EventKind
+from secretariat.ui.theme import Theme
+from tests.helpers.ui.events_page import Screen, app, clock, event, show
+from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+__all__ = ["app", "clock"]  # fixtures
+
+
+@pytest.fixture
+def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Screen:
+    return show(qtbot, app_theme, app)
+
+
+def plain(text: str) -> str:
+    return text.replace("\u00a0", " ").replace("\u202f", " ")
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("06/05/2028", ""),
+        ("06/05/2027", "Jeudi 6 mai 2027 est passé : vérifiez la date."),
+        ("14/07/2027", "Mercredi 14 juillet 2027 est un jour férié (Fête nationale)."),
+    ],
+)
+def test_a_doubtful_day_is_told_while_it_is_typed_and_once_it_is_recorded(
+    screen: Screen, hands: SimulatedUser, app: Application, typed: str, expected: str
+) -> None:
+    """EVENTS-05, EVENTS-14: an event in the past or on a public holiday is made, and said."""
+    changes: list[Changes] = []
+    app.changes.subscribe(changes.append)
+    screen.page.new_record()
+    screen.settle()
+    hands.type("Vœux")
+    field = screen.page.editor.form.fields["starts_on"]
+    hands.click(field.control)
+    hands.press("Ctrl+A")
+    hands.type(typed)
+    hands.press("Tab")
+    assert plain(field.message) == expected
+    hands.press("Ctrl+Return")
+    screen.settle()
+    assert [plain(text) for change in changes for text in change.notices] == ([expected] if expected else [])
+    assert [row.title for row in app.events.year_rows(int(typed[-4:]))] == ["Vœux"]
+
+
+def test_every_breakfast_is_told_from_the_others_in_the_month(
+    screen: Screen, app: Application, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """EVENTS-12: where a title does not fit, what is left of it is what the others do not have."""
+    app.events.add_events_in_bulk(
+        [
+            event(date(2027, 6, 8), "Petit déjeuner Marketing", EventKind.BREAKFAST, hour=8),
+            event(date(2027, 6, 10), "Petit déjeuner Comptabilité", EventKind.BREAKFAST, hour=8),
+            event(date(2027, 6, 15), "Formation", EventKind.TRAINING, hour=9, length=timedelta(hours=56)),
+        ]
+    )
+    screen.settle()
+    written: list[str] = []
+    draw = QPainter.drawText
+
+    def note(painter: QPainter, *given: object) -> None:
+        written.append(str(given[-1]))
+        draw(painter, *given)  # type: ignore[call-overload]
+
+    monkeypatch.setattr(QPainter, "drawText", note)
+    for width in (560, 1366):
+        written.clear()
+        screen.page.month.resize(width, 560)
+        screen.page.month.render(QPixmap(width, 560))
+        drawn_text = " ".join(written)
+        assert "Mark" in drawn_text
+        assert "Comp" in drawn_text
+        assert [part in drawn_text for part in ("1/3", "2/3", "3/3")] == [True] * 3
+    screen.page.bar.segment.choose("list")
+    (entry,) = (entry for entry in screen.page.model.shown_rows() if entry.title == "Formation")
+    (when,) = (column.text for column in screen.page.model.columns if column.key == "date")
+    assert plain(when(entry)) == "mar. 15 – jeu. 17"
+
+
+def test_what_people_pay_stands_beside_them_and_in_the_panel(screen: Screen, app: Application) -> None:
+    """EVENTS-06"""
+    (event_id,) = app.events.add_events_in_bulk(
+        [event(date(2027, 6, 8), "Dîner", EventKind.OTHER, member_price=Decimal(450), guest_price=Decimal(600))]
+    )
+    app.events.register(RegisterParticipant(event_id=event_id, name="Bruno Berger"))
+    screen.page.show_record(event_id)
+    screen.settle()
+    panel = screen.page.panel
+    assert plain(panel._price.text()) == "450,00 € par adhérent, 600,00 € par invité · 1 inscription payante, 600,00 €"
+    (second,) = (column.second for column in panel.check_in.model.columns if column.key == "name")
+    assert "600,00 €" in plain(second(panel.check_in.model.rows[0]))
+    assert_no_cut_text(screen.page)

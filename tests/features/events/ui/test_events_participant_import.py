@@ -1,0 +1,289 @@
+"""« Coller ou importer des inscrits » by the keyboard, and what the panel then says and gives of the people."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
+from PySide6.QtGui import QDragEnterEvent, QDropEvent, QGuiApplication
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.progress import Progress
+from secretariat.core.routes import EventRoute, WriteToParticipantsRoute
+from secretariat.db.store import Store
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.letter_templates import format_wrong_event_warning
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.ui.participant_export import build_caterer_list, build_participant_list
+from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
+from secretariat.features.events.ui.participant_import.preview_table import ParticipantPreviewTable
+from secretariat.features.member_directory.ui.import_wizard import open_member_import
+from secretariat.ui.list_export import write_list_pdf, write_list_spreadsheet
+from secretariat.ui.theme import Theme
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.events import draft
+from tests.helpers.services.tickets_sample import (
+    HELLOASSO,
+    TWELVE_TICKETS,
+    build_list_import,
+    plan_list_import,
+    prepare_workshop,
+    registrations_by_name,
+    write_ticket_file,
+)
+from tests.helpers.ui.events_page import Screen, clock, show
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+__all__ = ["clock"]  # a fixture
+
+
+@pytest.fixture
+def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    application = Application(
+        Store.create(tmp_path / "events.secretariat", clock=clock, actor="Camille", workstation="seat-1")
+    )
+    prepare_workshop(application)
+    yield application
+    application.store.close()
+
+
+@pytest.fixture
+def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Screen:
+    events_screen = show(qtbot, app_theme, app)
+    events_screen.page.show_record(1)
+    events_screen.settle()
+    return events_screen
+
+
+def visible_dialog() -> QDialog:
+    (dialog,) = (
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
+    )
+    return dialog
+
+
+def drop(file: Path, on: QWidget, hands: SimulatedUser) -> ParticipantImportDialog:
+    data, how = QMimeData(), (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+    data.setUrls([QUrl.fromLocalFile(str(file))])
+    QApplication.sendEvent(on, QDragEnterEvent(on.rect().center(), Qt.DropAction.CopyAction, data, *how))
+    QApplication.sendEvent(on, QDropEvent(QPointF(on.rect().center()), Qt.DropAction.CopyAction, data, *how))
+    hands.wait()
+    dialog = visible_dialog()
+    assert isinstance(dialog, ParticipantImportDialog)
+    return dialog
+
+
+@pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
+def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_time(
+    screen: Screen, hands: SimulatedUser, app: Application, tmp_path: Path, size: tuple[int, int]
+) -> None:
+    gone_to: list[object] = []
+    screen.context.go_to = gone_to.append
+    screen.page.resize(*size)
+    file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS)
+    dialog = drop(file, screen.page.panel, hands)
+    assert dialog.choices.title.text() == "Quel Julien Marchand\u202f?"
+    assert dialog.record.text() == "Inscrire 8 personnes"
+    assert_no_cut_text(dialog, allow_elided=True)
+    assert_within_reach(dialog)
+    assert_accessible(dialog)
+    hands.type("é")  # 2, on a French keyboard
+    hands.press("Return")
+    assert (dialog.record.text(), app.events.registrations(1)) == ("Inscrire 9 personnes", ())
+    last = app.history(limit=1)[0].id
+    with hands.slow_computer():
+        hands.press("Ctrl+Return", "Ctrl+Return")
+    rows = registrations_by_name(app, 1)
+    assert (app.history(limit=1)[0].id, len(rows)) == (last + 1, 9)
+    assert rows["Julien Marchand"].organisation_name == "Corail Interactive"
+    assert gone_to == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
+    again = drop(file, screen.page.panel.check_in.field, hands)
+    assert (again.empty.title.text().split()[:5], again.record.isEnabled()) == (
+        ["Rien", "de", "nouveau", "depuis", "le"],
+        False,
+    )
+    hands.press("Esc")
+
+
+def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
+    screen: Screen, hands: SimulatedUser
+) -> None:
+    QGuiApplication.clipboard().setText("Bonjour 😀\nNadia Nasri\n")
+    hands.press("Ctrl+V")
+    hands.type("Paul Martin")
+    hands.press("Esc")
+    screen.page.activateWindow()
+    hands.click(screen.page.panel.check_in.field)
+    hands.press("Ctrl+V")
+    dialog = visible_dialog()
+    assert isinstance(dialog, ParticipantImportDialog)
+    coloured = [selection.cursor.selectedText() for selection in dialog.pasted.edit.extraSelections()]
+    assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
+    hands.press("Tab", "Space")
+    assert dialog.record.text() == "Inscrire 1 personne"
+    table = dialog.findChild(ParticipantPreviewTable)
+    assert sorted(map(table._format_action, table.shown_rows())) == ["Inscrire", "Rien\u00a0: non coché"]
+    dialog.pasted.edit.clear()
+    hands.wait(200)
+    assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
+    hands.press("Esc")
+
+
+@pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
+def test_the_text_stays_in_sight_of_who_chooses_a_namesake(
+    screen: Screen, hands: SimulatedUser, size: tuple[int, int]
+) -> None:
+    screen.page.resize(*size)
+    screen.page.panel.check_in.field.setFocus()
+    QGuiApplication.clipboard().setText("Julien Marchand\n" + "\n" * 40 + "Paul Martin")
+    hands.press("Ctrl+V")
+    dialog = visible_dialog()
+    assert [widget.isVisible() for widget in (dialog.pasted, dialog.table, dialog.choices)] == [True] * 3
+    assert dialog.pasted.edit.firstVisibleBlock().text() == "Julien Marchand"
+    assert not dialog.table.horizontalScrollBar().maximum()
+    assert_within_reach(dialog)
+    hands.type("12")
+    assert dialog.current_step().participant.organisation_name == "Corail Interactive", "a choice can be put right"
+    hands.press("Esc")
+
+
+@pytest.mark.parametrize(
+    ("name", "is_reported"),
+    [
+        ("export-soiree-des-voeux", True),
+        ("billets-2027-06-22", False),
+        ("liste-des-inscrits", False),
+        ("atelier-facture-electronique-et-soiree-des-voeux", False),
+    ],
+)
+def test_a_file_that_names_another_event_is_told(app: Application, name: str, is_reported: bool) -> None:
+    app.events.create_event(draft("Soirée des vœux", date(2027, 6, 22)))
+    asked = build_list_import(1, HELLOASSO, TWELVE_TICKETS[2])
+    detail = app.tickets.preview_import(replace(asked, file=replace(asked.file, name=f"{name}.csv")))
+    assert ("Soirée des vœux" in format_wrong_event_warning(detail)) is is_reported
+
+
+def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: Application) -> None:
+    event_id = app.events.create_event(draft("Soirée", date(2027, 6, 22), capacity=2))
+    screen.page.show_record(event_id)
+    bar, filled = screen.page.panel._bar, []
+    for name in ("Luc Roy", "Zoé Lenoir"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name))
+        screen.settle()
+        image = bar.grab().toImage()
+        filled += [image.pixel(image.width() * at // 4, image.height() // 2) for at in (1, 3)]
+    assert [colour == filled[0] for colour in filled] == [True, False, True, True]
+
+
+def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: SimulatedUser, app: Application) -> None:
+    hands.type("Paul Ravel, Corail Interactive")
+    hands.press("Return")
+    assert visible_dialog().record.text() == "Inscrire 1 personne"
+    hands.press("Ctrl+Return")
+    row = registrations_by_name(app, 1)["Paul Ravel"]
+    assert row.person_id in [contact.person_id for contact in app.members.member(row.organisation_id).contacts]
+
+
+def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
+    screen: Screen, hands: SimulatedUser, app: Application, tmp_path: Path
+) -> None:
+    app.events.register(RegisterParticipant(event_id=1, name="Yves Lebrun", email="yves@courriel.example"))
+    other = app.events.create_event(draft("Soirée", date(2027, 6, 22)))
+    app.tickets.import_participants(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2]))
+    assert not app.tickets.preview_import(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2])).elsewhere
+    screen.settle()
+    dialog = drop(
+        write_ticket_file(tmp_path, HELLOASSO, TWELVE_TICKETS[2], TWELVE_TICKETS[9]), screen.page.panel, hands
+    )
+    assert any("Soirée" in widget.text() for widget in dialog.problem.findChildren(QLabel) if widget.isVisible())
+    assert dialog.footer_hint.whole_text().startswith("1 personne désistée reste inscrite")
+    hands.press("Esc")
+
+
+def test_a_file_without_headers_shows_its_columns_first(screen: Screen, hands: SimulatedUser, tmp_path: Path) -> None:
+    dialog = drop(write_ticket_file(tmp_path, "Nadia Nasri;Cobalt", "Paul Martin;Marais"), screen.page.panel, hands)
+    assert dialog.record.text() == "Continuer"
+    hands.press("Ctrl+Return")
+    assert dialog.record.text() == "Inscrire 2 personnes"
+    hands.press("Esc")
+
+
+def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, hands: SimulatedUser, tmp_path: Path) -> None:
+    gone_to: list[object] = []
+    screen.context.go_to = gone_to.append
+    open_member_import(screen.page, screen.context, write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
+    hands.wait()
+    assert visible_dialog().windowTitle() == "Pour quel événement\u202f?"
+    hands.press("Return")
+    assert (type(visible_dialog()), gone_to) == (ParticipantImportDialog, [EventRoute(1)])
+    hands.press("Esc")
+
+
+def test_a_misspelt_name_is_corrected_by_f2_with_its_price(
+    screen: Screen, hands: SimulatedUser, app: Application
+) -> None:
+    app.tickets.import_participants(ImportParticipants(event_id=1, text="Nadya Nasry"))
+    hands.wait()
+    hands.press("Down", "F2")
+    hands.type("Nadia Nasri")
+    hands.press("Ctrl+Return")
+    (row,) = app.events.registrations(1)
+    assert (row.name, row.organisation_name, row.price) == ("Nadia Nasri", "Cobalt Sécurité", 45)
+
+
+def test_the_door_says_what_is_left_to_pay_and_notes_it(
+    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+) -> None:
+    app.tickets.import_participants(build_list_import(1, HELLOASSO, TWELVE_TICKETS[2]))
+    clock.instant = clock.instant.replace(day=15)
+    screen.page.show_record(1)
+    hands.wait()
+    door = screen.page.panel.check_in
+    hands.type("quere")
+    hands.press("Return")
+    assert door.result.detail.text().startswith("45,00\u00a0€ à payer")
+    hands.click(door.result.next)
+    hands.press("Down", "Ctrl+Return")
+    (row,) = app.events.registrations(1)
+    assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
+
+
+def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Application, tmp_path: Path) -> None:
+    app.tickets.import_participants(build_list_import(1, HELLOASSO, *TWELVE_TICKETS))
+    detail = app.events.detail(1)
+    write_list_spreadsheet(tmp_path / "a.csv", build_participant_list(detail), Progress())
+    headers, *lines = (tmp_path / "a.csv").read_text("utf-8-sig").splitlines()
+    assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;Statut;Inscrit par")
+    assert {step.action for step in plan_list_import(app, build_list_import(1, headers, *lines)).steps} == {"already"}
+    with ThreadPoolExecutor() as lane:
+        lane.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()
+    text = " ".join(extract_pdf_text((tmp_path / "a.pdf").read_bytes()).split())
+    assert ("8 personnes attendues" in text, "Déjeuner : Oui × 1" in text, "@" in text) == (True, True, False)
+
+
+def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, hands: SimulatedUser) -> None:
+    door = screen.page.panel.check_in
+    door.controller.add(
+        RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
+    )
+    hands.wait()
+    door.controller.mark(
+        next(row for row in door.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED
+    )
+    hands.wait()
+    door.open_import("Nadia Nasri\nPaul Martin")
+    hands.wait()
+    dialog, counts = visible_dialog(), door.controller.detail.row.counts
+    text = " ".join(widget.text() for widget in dialog.findChildren(QLabel)).replace("\u00a0", " ")
+    dialog.reject()
+    assert (counts.excused, f" {counts.registered} inscrit" in text) == (1, True)

@@ -1,0 +1,197 @@
+"""A cluster renews its board by a week of online vote; its assembly amends a text and chooses among three versions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from secretariat.core.routes import MeetingStep
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
+from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog
+from tests.helpers.ui.minutes_editor_steps import scroll_to_text
+from tests.helpers.ui.signing_steps import dialog, visible_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
+
+MEMBERS = (
+    "Madame Claire Aubert, Altimec",
+    "Monsieur Basile Morin, Brivatech",
+    "Madame Édith Lenoir, Capteo",
+    "Monsieur Karim Haddad, Dynaflux",
+    "Madame Julie Renard, Eolane",
+    "Monsieur Simon Prat, Fondex",
+    "Madame Nora Gillet, Galvanor",
+    "Monsieur Yves Tanguy, Hydrelec",
+    "Madame Lise Barre, Isoplast",
+    "Monsieur Omar Diallo, Jointec",
+    "Madame Anne Royer, Kinetis",
+    "Monsieur Rémi Faure, Lamineo",
+    "Madame Iris Chevalier, Mecalp",
+    "Monsieur Jean Ollier, Novacier",
+    "Madame Emma Sorel, Optimold",
+    "Monsieur Axel Vasseur, Polytube",
+    "Madame Lucie Imbert, Quadrix",
+    "Monsieur Théo Navarro, Robotel",
+    "Madame Sara Weiss, Soudalp",
+    "Monsieur Éric Jacob, Tolerie Jacob",
+)
+STATUTES = """
+convener | 11 | la présidence
+notice | 11 | 21 jours
+quorum | 12 | la moitié au moins ; membres ; présents, représentés ou ont voté à l’avance
+majority | 13 | la majorité ; suffrages exprimés
+secret.secret_elections | 14 | au scrutin secret
+advance | 14 | est admis ; n’est pas admis
+advance.advance_for | 14 | pour les élections seulement
+board | 15 | Le conseil compte ; 3 membres au moins ; 3 au plus ; pour 3 ans
+board.election | 15 | au plus grand nombre de voix
+"""
+AUBERT, MORIN, LENOIR, HADDAD = "Claire Aubert", "Basile Morin", "Édith Lenoir", "Karim Haddad"
+# The day of June, the member, the ballot.
+ANSWERS = (
+    (3, 1, (AUBERT, MORIN, LENOIR)),
+    (3, 2, (AUBERT, MORIN, LENOIR)),
+    (3, 3, (AUBERT, LENOIR, HADDAD)),
+    (4, 4, (AUBERT, HADDAD)),
+    (4, 5, (AUBERT, MORIN, LENOIR)),
+    (5, 6, (MORIN,)),
+    (5, 7, (AUBERT, LENOIR, HADDAD)),
+    (6, 11, (AUBERT, MORIN, HADDAD)),
+    (7, 12, (AUBERT, LENOIR)),
+    (7, 13, ("Blanc",)),
+    (8, 14, (AUBERT, LENOIR, HADDAD)),
+    (8, 15, (AUBERT, MORIN, LENOIR)),
+    (9, 6, (AUBERT, HADDAD)),
+    (9, 16, (LENOIR, HADDAD)),
+)
+CONVOCATION = (
+    "le jeudi 10 juin 2027 à 18 h 30, Salle Vercors, Grenoble.",
+    "Le salon reçoit 9 000 €.",
+    "La moitié des membres inscrits, présents ou représentés, ou ayant voté à l’avance (art. 12 des statuts), soit 10"
+    " sur 20.",
+)
+MINUTES = (
+    "L’an deux mille vingt-sept, le dix juin, à dix-huit heures trente-cinq,",
+    "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance. Scrutateurs : Mme"
+    " Nora Gillet, M. Yves Tanguy.",
+    "9 membres présents en salle, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
+    "Le quorum est fixé à la moitié au moins des membres (art. 12)."
+    " On compte 15 participants sur 20, pour 10 requis (9 en salle,"
+    " 6 votants par anticipation).",
+    "Vote en ligne du 3 juin au 9 juin : 13 votants, 13 voix. Une réponse n’a pas été comptée.",
+    "Texte présenté : Le salon reçoit 9 000 €.",
+    "Texte modifié en séance, proposé par Mme Renard : Le salon reçoit 12 000 €.",
+    "plus de la moitié des suffrages exprimés (art. 13). 9 voix peuvent s’exprimer, détenues par 9 membres présents.",
+    "Cette résolution, mise aux voix, est adoptée par 6 voix pour, 2 contre et une abstention.",
+    "Version A : Méca Alpes Version B : Les Journées de la pièce Version C : Usinalp",
+    "Aucune version n’obtient les 5 voix requises (4 pour A, 3 pour B et 2 pour C). Un autre tour a lieu entre A et B.",
+    "La version B est retenue par 5 voix, contre 3 pour A ; 1 abstention.",
+    "3 sièges sont à pourvoir. Le scrutin est secret.",
+    "Dépouillement : 15 bulletins, 1 blanc, 0 nul, 14 suffrages exprimés. Majorité relative : le plus grand nombre de"
+    " voix l’emporte. 13 bulletins ont été déposés en ligne.",
+    "Mme Claire Aubert (Altimec) 13 élue Mme Édith Lenoir (Capteo) 10 élue M. Karim Haddad (Dynaflux) 8 élu M. Basile"
+    " Morin (Brivatech) 6 non élu",
+    "Mme Claire Aubert (Altimec), Mme Édith Lenoir (Capteo) et M. Karim Haddad (Dynaflux) sont élus.",
+    "Les mandats prennent fin le 10 juin 2030.",  # three years
+    "Plus rien n’étant à l’ordre du jour, la séance est levée à 19 h 45.",
+)
+
+
+@pytest.fixture
+def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyDriver]:
+    named = CreateAssociation(name="Mécapôle Alpes", street="12, quai Perrière", postcode="38000", city="Grenoble")
+    yield from open_assembly_driver(named, home, qtbot, hands)
+
+
+def exported(folder: Path) -> Path:
+    """As a tool of forms gives it."""
+    lines = [
+        f'{day:02}/06/2027 {9 + at}:15:00,membre{member}@example.org,"{", ".join(ballot)}"'
+        for at, (day, member, ballot) in enumerate(ANSWERS)
+    ]
+    file = folder / "réponses.csv"
+    file.write_text("\n".join(("Horodateur,Adresse e-mail,Élection du conseil", *lines, "")), encoding="utf-8")
+    return file
+
+
+def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
+    office: AssemblyDriver, hands: SimulatedUser, home: Path
+) -> None:
+    office.admit(*MEMBERS)
+    office.enter_statutes(STATUTES)
+    office.advance_to(9, 0, date(2027, 5, 10))
+    office.make_meeting(is_usual=False, held_on="10/06/2027", room="Salle Vercors", city="Grenoble")
+    office.add_item("Budget 2027", details="Le salon reçoit 9 000 €.")
+    office.add_item("Nom du salon")
+    office.add_item("Élection du conseil")
+    office.pick_from_item_menu(3, "Élection et candidats…")
+    office.enter_candidates("Aubert", "Morin", "Lenoir", "Haddad", seats="3")
+    assert find_missing_facts(office.convene(), *CONVOCATION) == []
+
+    # 14 answers, of which member 6 replaced his first: 13 voters, one of them blank.
+    office.advance_to(9, 0, date(2027, 6, 10))
+    office.go(MeetingStep.PREPARE)
+    evoting_dialog = drop(office.page.view, hands.wait, exported(home))
+    assert "13 votants, 13 voix Résultat masqué jusqu’au vote en séance." in visible_text(evoting_dialog)
+    hands.press("Ctrl+Return")
+    assert find_evoting_dialog() is None
+
+    # Half of 20 is 10. Members 1 to 9 come, and 11 to 16 have voted: 9 + 6 = 15, nobody twice.
+    office.advance_to(18, 20)
+    office.go_to_sitting()
+    office.arrive(range(1, 10))
+    office.advance_to(18, 35)
+    office.open_sitting("Aubert", "Prat", "Gillet, Tanguy")
+    # The room alone votes on texts: 9 - 2 against - 1 abstention = 6 for, of 8 cast.
+    office.advance_to(18, 55)
+    office.vote("c2 a1 pr")
+    # 4 + 3 + 2 = 9 cast: it takes 5, and C is left behind. Then 3 + 5 = 8 cast: it takes 5 again, which B has.
+    office.advance_to(19, 10)
+    choose_voting_method(hands, 2, ["Méca Alpes", "Les Journées de la pièce", "Usinalp"])
+    office.vote("a4 b3 c2")
+    office.advance_to(19, 15)
+    office.vote("a3 b5 sr")
+    # Online: Morin 5, Aubert 11, Haddad 7, Lenoir 9. Members 8 and 9 had not voted; their two papers name Aubert twice
+    # and each other once: 13 + 2 = 15 ballots; Morin 6, Aubert 13, Haddad 8, Lenoir 10.
+    office.advance_to(19, 30)
+    hands.press("Return")
+    (election,) = office.app.voting.elections(office.meeting)
+    online = {candidate.name: election.round_rows[0].votes[candidate.id] for candidate in election.candidates}
+    assert online == {MORIN: 5, AUBERT: 11, HADDAD: 7, LENOIR: 9}
+    shown = visible_text(office.live_meeting.centre)
+    assert "Ne tapez que la salle : 13 bulletins déposés à l’avance s’y ajoutent" in shown
+    assert "Serait" not in shown
+    assert not office.live_meeting.election.main.isEnabled()
+    assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)
+    count_boxes(hands, 2, 0, 0, 1, 2, 1, 1)
+    assert read_result_strip(office.live_meeting)[0] == "Les décomptes concordent"
+    hands.press("Return", "Return")
+    assert read_result_strip(office.live_meeting)[2] == "Proclamer les élus"
+    hands.wait(1000)
+    hands.press("Return")
+    office.advance_to(19, 45)
+    hands.press("F9")
+
+    # The first text was amended before its vote: F2 on it, the second line of what is offered.
+    scroll_to_text(office.page.minutes, "Le salon reçoit")
+    hands.press("F2", "Down", "Return")
+    amendment = dialog(FactDialog)
+    office.fill(amendment.form, text="Le salon reçoit 12 000 €.", amended_by="Renard")
+    hands.press("Tab")
+    office.click(amendment.submit_button)
+    office.sign(lacks="1 chose Profession, domicile et nationalité des élus")
+
+    held = office.meeting
+    office.advance_to(9, 0, date(2028, 5, 10))
+    office.make_meeting(is_usual=True, held_on="08/06/2028")
+    office.advance_to(9, 0, date(2028, 6, 9))
+    office.meeting = held
+    office.note_approval()
+    assert find_missing_facts(office.seal(), *MINUTES) == []
+    assert office.app.minute_book.approval(held).approved_on == date(2028, 6, 8)

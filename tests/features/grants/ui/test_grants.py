@@ -1,0 +1,206 @@
+"""« Financements » in the real window."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from secretariat.core.routes import BankLinesRoute
+from secretariat.features.grants.commands import SaveGrantAnswers
+from secretariat.features.grants.rules import GrantStatus
+from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.ui.application_and_step_forms import build_new_name_check
+from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+from secretariat.features.grants.ui.view import GrantsView
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.ui.forms import find_open_form
+from tests.helpers.ui.grants import grants
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
+
+
+def fill(window: MainWindow, hands: SimulatedUser, **typed: str) -> None:
+    """Type over what stands in the fields of the form that is open, and send it."""
+    form = find_open_form(window)
+    form.window().activateWindow()
+    for key, text in typed.items():
+        form.focus(key)
+        hands.type(text)
+        if QApplication.activePopupWidget():
+            hands.press("Esc")
+        form.window().activateWindow()  # without a screen, nothing gives the keyboard back after a list of names
+        hands.wait()
+    hands.press("Ctrl+Return")
+    settle(window)
+    assert QApplication.activeModalWidget() is None, form.values()
+
+
+def step(view: GrantsView, hands: SimulatedUser, rank: int) -> None:
+    hands.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
+
+
+def cautions(view: GrantsView) -> list[str]:
+    return [" ".join(strip.text.text().split()) for strip in view.strips if strip.isVisible()]
+
+
+def prepared(window: MainWindow, hands: SimulatedUser, target: Path) -> tuple[GrantDossierDialog, ZipFile]:
+    """Ctrl+Entrée opens the dossier, and saves it."""
+    window.context.ask_save = lambda *_given: target
+    window.activateWindow()
+    window.current_page().grants.steps.setFocus()  # type: ignore[union-attr]
+    hands.press("Ctrl+Return")
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, GrantDossierDialog)
+    dialog.activateWindow()
+    hands.wait(600)
+    hands.press("Ctrl+Return")
+    settle(window)
+    return dialog, ZipFile(target)
+
+
+def test_a_grant_is_followed_from_its_request_to_its_final_account(
+    opened: MainWindow, hands: SimulatedUser, home: Path
+) -> None:
+    view, year = grants(opened), opened.context.today().year - 2
+    hands.click(view.list.create_button)
+    fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
+    assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à finir")
+
+    hands.click(view.costs.add_button)
+    fill(
+        opened,
+        hands,
+        label="Paies",
+        paid="61000",
+        planned="30000",
+        percent="60",
+        action0="Forum",
+        percent0="30",
+        action1="Prix",
+        percent1="15",
+    )
+    assert cautions(view) == ["3 050 € sont demandés deux fois"]
+    assert "Paies" in view.strips[0].detail.text()
+    table = view.costs.table
+    hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 2)).center())
+    fill(opened, hands, percent1="10")
+    assert (cautions(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
+
+    dialog, request = prepared(opened, hands, home / "demande.zip")
+    assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
+    assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
+    assert view.pill.text == "Demande à finir"
+    hands.click(dialog.sent_button)
+    fill(opened, hands, done_on=f"02/01/{year}")
+    assert view.pill.text == "Décision attendue"
+    assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.copy.text()) == (False, True)
+
+    step(view, hands, 1)
+    fill(opened, hands, done_on=f"12/01/{year}", granted="24000")
+    assert "convention écrite" in cautions(view)[0]
+    step(view, hands, 2)
+    fill(opened, hands, done_on=f"12/03/{year}", cap_percent="75")
+    step(view, hands, 3)
+    fill(opened, hands, amount="14400")
+
+    opened.context.opened.bank.import_file(
+        f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(), file_name="r.csv"
+    )
+    opened.go_to(BankLinesRoute())
+    settle(opened)
+    hands.click(opened.current_page().bank.line.category_buttons["grant"])  # type: ignore[union-attr]
+    grants(opened)
+    assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
+
+    hands.click(view.story.edit_button)
+    gap = next(key for key in find_open_form(opened).fields if key != "story")
+    fill(opened, hands, **{gap: "Un poste"})
+    (home / "signee.pdf").write_bytes(statutes_pdf())
+    opened.context.ask_open = lambda *_given: home / "signee.pdf"
+    hands.click(view.dossier_card.entries.lines()[2])
+    dialog = QApplication.activeModalWidget()
+    settle(opened)
+    hands.click(dialog.supply)
+    settle(opened)
+    assert (dialog.document_kind, dialog.preview.page_count) == (GrantDocumentKind.CONVENTION, 2)
+    hands.click(
+        next(button for button in dialog.findChildren(QPushButton) if button.accessibleName() == "Page suivante")
+    )
+    assert dialog.preview_title.whole_text() == "Convention signée · page 2 sur 2"
+    dialog.reject()
+    dialog, account = prepared(opened, hands, home / "compte.zip")
+    assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
+    left = account.read("00-a-fournir.txt").decode()
+    assert ("04 · Justificatifs" in left, "Récit" in left, "Convention" in left) == (True, False, False)
+    hands.click(dialog.sent_button)
+    fill(opened, hands)
+    step(view, hands, 5)
+    fill(opened, hands, done_on="hier")
+    assert view.row is not None
+    assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (
+        GrantStatus.SETTLED,
+        24000,
+        False,
+    )
+
+
+def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.resize(910, 485)
+    view = grants(opened)
+    opened.activateWindow()
+    hands.wait()
+    assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
+    hands.press("Return")
+    assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
+    tabs = opened.current_page().tabs  # type: ignore[union-attr]
+    assert not tabs.isVisible()
+    hands.press("Esc")
+    assert (view.list.table.hasFocus(), tabs.isVisible()) == (True, True)
+
+
+def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
+    opened: MainWindow, hands: SimulatedUser, home: Path
+) -> None:
+    grants(opened, 5)
+    dialog, _archive = prepared(opened, hands, home / "d.zip")
+    assert [column.title() for column in dialog.table.shown_columns()] == ["Pièce", "Pages", "État"]
+    second = dialog.dossier.documents[1]
+    hands.press("Down", "Space")
+    settle(opened)
+    assert (dialog.document_kind, dialog.table.current_row().is_wanted) == (second.kind, not second.is_wanted)
+    dialog.reject()
+
+
+def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
+    opened: MainWindow, hands: SimulatedUser, home: Path
+) -> None:
+    id_ = next(
+        grant.id
+        for grant in opened.context.opened.grants.overview().rows
+        if not grant.is_over and not grant.step(grant.dossier_step).done_on
+    )
+    grants(opened, id_)
+    dialog, archive = prepared(opened, hands, home / "d.zip")
+    archive.close()
+    opened.context.opened.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"}))
+    settle(opened)
+    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
+    hands.click(dialog.save_button)
+    settle(opened)
+    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
+    dialog.reject()
+
+
+def test_the_beginning_of_a_known_name_is_doubted() -> None:
+    check = build_new_name_check(["Salon du numérique"], "Nouvelle")
+    assert check("Salon") == ("warning", "Nouvelle, ou «\xa0Salon du numérique\xa0»\u202f?")
+    assert (check("salon du numerique"), check("Forum")) == (None, ("help", "Nouvelle"))

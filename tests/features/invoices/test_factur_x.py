@@ -1,0 +1,119 @@
+"""An invoice with VAT holds what it says as data."""
+
+from __future__ import annotations
+
+import io
+from decimal import Decimal
+from xml.etree.ElementTree import Element, fromstring
+
+import pypdfium2
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.i18n import _
+from secretariat.features.dues.commands import AdjustDue, CreditInvoice
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
+from secretariat.features.mail.correspondence import LETTER
+from secretariat.features.members.models import Party
+from tests.helpers.services.dues_letters_sample import create_debtors, pay
+from tests.helpers.services.invoices import SIRET, due_of, issue, settle
+
+BUYER = "73282932000074"
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    party_ids = create_debtors(app)
+    settle(app, siret=SIRET)
+    with app.store.write("Sample") as unit:
+        party = unit.load(Party, party_ids["Écume"])
+        party.siret, party.name = BUYER, "Écume & <Fils>"
+    return party_ids
+
+
+def files(app: Application, *invoice_ids: int) -> list[bytes]:
+    """Return the content of each invoice's e-mail attachment."""
+    letters = app.dues_letters.prepare_invoices(invoice_ids)
+    letters.prerender_attachments(letters.addressees, (LETTER,))
+    return [letters.build_enclosures(addressee, (LETTER,))[0].content for addressee in letters.addressees]
+
+
+def held(pdf: bytes) -> Element | None:
+    with pypdfium2.PdfDocument(pdf) as document:
+        if not document.count_attachments():
+            return None
+        file = document.get_attachment(0)
+        assert file.get_name() == "factur-x.xml"
+        return fromstring(bytes(file.get_data()))
+
+
+def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
+    data = held(pdf)
+    assert data is not None
+    return [element.text or "" for path in paths for element in data.findall(".//{*}" + path.replace("/", "/{*}"))]
+
+
+def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    pay(app, members["Écume"], "200")
+    ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Écume"]).name = "Autre"
+    (pdf,) = files(app, *ids)
+    totals = ("TaxBasisTotalAmount", "TaxTotalAmount", "GrandTotalAmount", "TotalPrepaidAmount", "DuePayableAmount")
+    assert read_xml_values(pdf, *totals) == ["416.67", "83.33", "500.00", "200.00", "300.00"]
+    assert read_xml_values(pdf, "BilledQuantity", "ChargeAmount") == ["1", "-1", "500.00", "83.33"]
+    assert read_xml_values(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER[:9]]
+    assert read_xml_values(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
+    about = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
+    assert [element.text for name in ("part", "ConformanceLevel") for element in about.findall(f".//{{*}}{name}")] == [
+        "1",
+        "3",
+        "EN 16931",
+    ]
+    assert b"/AFRelationship/Alternative" in pdf
+    assert b"/OutputIntents" in pdf
+
+
+def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
+    app: Application, members: dict[str, int]
+) -> None:
+    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+    pay(app, members["Écume"], "600")
+    process = "BusinessProcessSpecifiedDocumentContextParameter/ID"
+    assert read_xml_values(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
+    (note,) = files(app, app.dues.credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
+    values = read_xml_values(
+        note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount"
+    )
+    assert values == ["381", "FAC-2027-0001", "600.00"]
+    assert held(files(app, invoice)[0]) is None
+
+
+def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, members: dict[str, int]) -> None:
+    ids = (*issue(app, members["Awa"]), *issue(app, members["Écume"], taxation=Taxation.VAT))
+    assert sorted(held(pdf) is None for pdf in files(app, *ids)) == [False, True]
+    for some, has_data in ((ids, False), (ids[1:], True)):
+        letters = app.dues_letters.prepare_invoices(some)
+        letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
+        assert (held(printed.getvalue()) is not None) == has_data
+
+
+def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Application, members: dict[str, int]) -> None:
+    """BR-FR-12."""
+    dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
+    assert ": Nuage IA. " in format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
+    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.OUTSIDE)
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
+    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
+    pdfs = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
+    assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
+
+
+def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:
+    """EINV-2."""
+    concerned = {taxation for taxation in Taxation if "2027" in _(taxation.e_invoicing_notice)}
+    assert concerned == {Taxation.VAT, Taxation.VAT_OVERSEAS, Taxation.FRANCHISE}

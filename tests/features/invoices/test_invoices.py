@@ -1,0 +1,345 @@
+"""Invoices of dues: numbered without a gap, stating what the law asks, and the same whenever they are printed."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.core.money import get_currency
+from secretariat.core.progress import Progress
+from secretariat.db.change_feed import Changes
+from secretariat.db.undo import NothingToUndoError
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, CreditInvoice
+from secretariat.features.dues.rules import DueLineKind
+from secretariat.features.dues.rules.invoice_tax import Taxation, compute_late_penalty, compute_net_amounts
+from secretariat.features.dues.service.invoices import CannotInvoiceError, InvoiceImmutableError
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules import Channel
+from tests.helpers.mail_server import USER
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors, pay, read_letter_texts
+from tests.helpers.services.invoices import SIRET, due_of, issue, settle
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    return create_debtors(app)
+
+
+def numbers(app: Application) -> list[str]:
+    return [row.number for row in app.dues.invoices().rows]
+
+
+def send(app: Application, letters: Correspondence, party_id: int) -> int:
+    keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
+    return app.queue_mailing(letters, {party_id: (Channel.EMAIL,)}, enclosures=keys, sender=USER, held_s=0)
+
+
+def accept(app: Application) -> tuple[bytes, ...]:
+    """Mark the next e-mail as accepted and return its attachments."""
+    due = app.outbox.claim_next_email(USER)
+    assert due is not None
+    app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
+    return tuple(file.content for file in due.content.files)
+
+
+@pytest.mark.parametrize(
+    ("total", "taxation", "code", "net"),
+    [
+        ("576", Taxation.VAT, "EUR", "480"),
+        ("500", Taxation.VAT, "EUR", "416.67"),
+        ("63600", Taxation.TGC_SERVICES, "XPF", "60000"),
+        ("500", Taxation.FRANCHISE, "EUR", "500"),
+    ],
+)
+def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, code: str, net: str) -> None:
+    """TV-COT-03, TV-XPF-01."""
+    assert compute_net_amounts([Decimal(total)], Decimal(0), taxation, get_currency(code)) == (Decimal(net),)
+
+
+@given(st.lists(st.decimals(-100, 1000, places=2), min_size=1, max_size=5), st.sampled_from(Taxation))
+def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
+    euro, nothing = get_currency("EUR"), Decimal(0)
+    assert (sum(compute_net_amounts(amounts, nothing, taxation, euro)),) == compute_net_amounts(
+        [sum(amounts)], nothing, taxation, euro
+    )
+
+
+@pytest.mark.parametrize(("rate", "days", "penalty"), [("10", 30, "4.73"), ("12.15", 45, "8.63"), ("10", -3, "0")])
+def test_a_late_penalty_runs_by_the_day(rate: str, days: int, penalty: str) -> None:
+    """TV-COT-04."""
+    assert compute_late_penalty(Decimal(576), Decimal(rate), days, get_currency("EUR")) == Decimal(penalty)
+
+
+def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:
+    """COT-6."""
+    settle(app, siret=SIRET)
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    pay(app, members["Écume"], "200")
+    ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
+    for text in read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Écume"]):
+        for phrase in (
+            "Facture FAC-2027-0001 du 1er juin 2027",
+            "Arvenne Numérique, 8 place des Ateliers, 79000 Niort",
+            "SIRET 751 437 872 00029",
+            "N° TVA FR66751437872",
+            "Écume, 79 rue de l’Abreuvoir, 16100 Cognac",
+            "BC 4471",
+            "Cotisation 2027, du 1er janvier 2027 au 31 décembre 2027",
+            "Réduction – jeune entreprise",
+            "83,33 €",
+            "416,67 €",
+            "TVA à 20 %",
+            "Total TTC",
+            "déjà reçu 200,00 € : merci de régler le reste, soit 300,00 €",
+            "indemnité forfaitaire de 40 €",
+            "FR76 9999 9000 0100 0123 4567 809",
+        ):
+            assert phrase in text
+
+
+@pytest.mark.parametrize("code", ["EUR", "XPF"])
+def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Application, code: str) -> None:
+    members = create_debtors(app, currency=code)
+    if code == "XPF":
+        settle(app, Territory.CALEDONIE, postcode="98800", city="Nouméa", phone="")
+    pay(app, members["Awa"], "120")
+    ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE if code == "EUR" else Taxation.NO_TGC)
+    assert numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
+    letters = app.dues_letters.prepare_invoices(ids)
+    notes = app.dues_letters.prepare_invoices(
+        [app.dues.credit_invoice(CreditInvoice(id=invoice_id, reason="essai")) for invoice_id in ids]
+    )
+    for name, party_id in members.items():
+        for text in read_letter_texts(letters, party_id):
+            assert ("acquittée" in text, "Pour régler" in text) == (name == "Awa", name != "Awa")
+            assert ("40 €" in text) == (code == "EUR" and name not in ("Awa", "Yann"))
+            assert ("€" in text, "TTC" in text) == (code == "EUR", False)
+        for text in read_letter_texts(notes, party_id):
+            assert "annule en totalité notre facture FAC-2027-000" in text
+            assert "Pour régler" not in text
+
+
+def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, members: dict[str, int]) -> None:
+    party_id = members["Horizon"]
+    ids = issue(app, party_id)
+    before = read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id)
+    version = app.members.member(party_id).version
+    app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
+    printed, email = read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id)
+    assert (printed.partition("Voici")[2], email) == (before[0].partition("Voici")[2], before[1])
+    assert "1 RUE NEUVE" in printed, "the envelope goes where he is today"
+    pay(app, party_id, "1200")
+    for earlier, text in zip(before, read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id), strict=True):
+        assert ("acquittée" in text, "Pour régler" in text) == (True, False)
+        assert earlier[earlier.index("Émetteur") : earlier.index("Pour régler")] in text
+    assert issue(app, party_id) == ids
+    assert numbers(app) == ["FAC-2027-0001"]
+
+
+def test_no_text_leaves_out_what_an_invoice_states(app: Application, members: dict[str, int]) -> None:
+    letters = app.dues_letters.prepare_invoices(issue(app, members["Écume"])).with_body("Bonjour.")
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "Émetteur" in text
+        assert "Hors champ d’application de la TVA" in text
+
+
+def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, members: dict[str, int]) -> None:
+    """COT-7."""
+    (invoice,) = issue(app, members["Écume"])
+    due = due_of(app, members["Écume"])
+    lower = AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="effectif")
+    for change in (
+        lambda: app.dues.adjust_due(lower),
+        lambda: app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur")),
+        lambda: app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20))),
+    ):
+        with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
+            change()
+    note = app.dues.credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
+    for document_id in (invoice, note):
+        with pytest.raises(InvoiceImmutableError):
+            app.dues.credit_invoice(CreditInvoice(id=document_id, reason="encore"))
+    app.dues.adjust_due(lower)
+    issue(app, members["Écume"])
+    assert [(row.number, row.total, row.is_active) for row in app.dues.invoices().rows] == [
+        ("FAC-2027-0001", 600, False),
+        ("AV-2027-0001", 600, False),
+        ("FAC-2027-0002", 300, True),
+    ]
+    for text in read_letter_texts(app.dues_letters.prepare_invoices([invoice]), members["Écume"]):
+        assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
+
+
+def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"], members["Awa"])
+    app.undo_log.undo()
+    assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002", "AV-2027-0001", "AV-2027-0002"]
+    with pytest.raises(NothingToUndoError):
+        app.undo_log.redo()
+
+
+def test_what_is_missing_issues_nothing_and_leaves_no_gap(app: Application, members: dict[str, int]) -> None:
+    with pytest.raises(CannotInvoiceError, match="SIRET"):
+        issue(app, members["Écume"], taxation=Taxation.VAT)
+    with pytest.raises(ValidationError):
+        issue(app, members["Écume"], taxation=Taxation.TGC)
+    version = app.members.member(members["Nuage"]).version
+    app.members.edit_member(EditMember(party_id=members["Nuage"], version=version, street="", postcode="", city=""))
+    with pytest.raises(CannotInvoiceError, match="Nuage IA"):
+        issue(app, *members.values())
+    due = due_of(app, members["Yann"])
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur"))
+    with pytest.raises(CannotInvoiceError, match="Yann"):
+        issue(app, members["Yann"])
+    issue(app, members["Écume"])
+    assert numbers(app) == ["FAC-2027-0001"]
+    settle(app, street="")
+    with pytest.raises(CannotInvoiceError, match="siège"):
+        issue(app, members["Awa"])
+
+
+def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application, members: dict[str, int]) -> None:
+    settle(app, siret=SIRET)
+    due = due_of(app, members["Écume"])
+    fee = {DueLineKind.ENTRY_FEE: Decimal(50)}
+    app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, amounts=fee, vat_rate=Decimal(20)))
+    with pytest.raises(ValidationError):
+        issue(app, members["Écume"])
+    issue(app, members["Écume"], taxation=Taxation.VAT)
+    (row,) = app.dues.invoices().rows
+    assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
+    app.dues.credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
+    issue(app, members["Écume"], taxation=Taxation.VAT)
+    assert [(row.net, row.tax) for row in app.dues.invoices().rows][-1] == (300, 60)
+
+
+def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Application, members: dict[str, int]) -> None:
+    ids = issue(app, members["Écume"])
+    mailing = send(app, app.dues_letters.prepare_invoices(ids), members["Écume"])
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert app.outbox.claim_next_email(USER) is None
+    assert [row.reply for row in app.outbox.messages(mailing)] == [StaleReason.OWED]
+
+
+def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
+    app: Application, members: dict[str, int]
+) -> None:
+    ids = issue(app, members["Écume"])
+    mailing = app.queue_mailing(
+        app.dues_letters.prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
+    )
+    assert not app.outbox.find_stale_letters(mailing)
+    commits: list[Changes] = []
+    app.changes.subscribe(commits.append)
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert "à poster : FAC-2027-0001." in flat(commits[0].notices[0])
+    app.outbox.withdraw_letters(app.outbox.find_stale_letters(mailing))
+    assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
+
+
+def test_an_invoice_printed_months_later_reads_the_same(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    ids = issue(app, members["Horizon"])
+    before = read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Horizon"])
+    clock.instant += timedelta(days=400)
+    assert read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Horizon"]) == before
+
+
+def printed(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
+    app.dues_letters.write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
+    return flat(extract_pdf_text(file.read_bytes()))
+
+
+def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_payments(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    (invoice_id,), file = issue(app, members["Horizon"]), tmp_path / "facture.pdf"
+    before = printed(app, invoice_id, file)
+    pay(app, members["Horizon"], "1200")
+    assert printed(app, invoice_id, file) == before
+    assert ("acquittée" in before, "acquittée" in printed(app, invoice_id, file, is_updated=True)) == (False, True)
+
+
+def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_cancelled(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    party_id, file = members["Écume"], tmp_path / "facture.pdf"
+    (invoice_id,) = issue(app, party_id)
+    send(app, app.dues_letters.prepare_invoices((invoice_id,)), party_id)
+    (sent,) = accept(app)
+    settle(app, street="2 rue Neuve")
+    printed(app, invoice_id, file)
+    assert file.read_bytes() == sent
+    app.dues.credit_invoice(CreditInvoice(id=invoice_id, reason="erreur"))
+    assert "AV-2027-0001" in printed(app, invoice_id, file)
+
+
+def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    party_id = members["Écume"]
+    assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
+    ids = issue(app, party_id)
+    send(app, app.dues_letters.prepare_invoices(ids), party_id)
+    (invoice,) = accept(app)
+    letters = app.dues_letters.prepare_reminders()
+    assert [file.content for file in letters.build_attachments(addressee(letters, party_id), ["sent"])] == [invoice]
+    assert letters.build_attachments(addressee(letters, members["Awa"]), ["sent"]) == ()
+    assert letters.filter_printed_keys(["letter", "sent", "bank"]) == set()
+    assert addressee(app.dues_letters.prepare_invoices(ids), party_id).exclusion_reason is not None, "he has it"
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    issue(app, party_id)
+    assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
+    app.outbox.send_copy(app.outbox.party_messages(party_id)[0].id, USER)
+    clock.instant += timedelta(minutes=1)
+    assert app.outbox.claim_next_email(USER) is None, "nor does a copy of it leave"
+
+
+def test_a_reminder_takes_no_other_file_for_the_invoice(app: Application, members: dict[str, int]) -> None:
+    letters = app.dues_letters.prepare_invoices(issue(app, members["Écume"]))
+    app.queue_mailing(letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
+    accept(app)
+    assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
+
+
+def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Application, members: dict[str, int]) -> None:
+    party_id = members["Horizon"]
+    for year in (2027, 2026):
+        send(app, app.dues_letters.prepare_calls(year), party_id)
+    later, earlier = accept(app), accept(app)
+    letters = app.dues_letters.prepare_reminders()
+    send(app, letters, party_id)
+    assert accept(app)[1:] == (*earlier, *later)
+    (details,) = letters.build_attachments(addressee(letters, party_id), ["bank"])
+    assert "Titulaire du compte ARVENNE NUM ASSOC IBAN FR76 9999" in flat(extract_pdf_text(details.content))
+
+
+def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
+    letters = app.member_letters.build_letters(list(members.values()))
+    assert [(enclosure.label, enclosure.is_selected) for enclosure in letters.enclosures][1:] == [
+        ("Carte de membre 2027", False),
+        ("Votre année avec nous", False),
+    ]
+    for recipient in letters.addressees:
+        (card,) = letters.build_attachments(recipient, ["card"])
+        assert recipient.name in flat(extract_pdf_text(card.content))
+        assert recipient.number in flat(extract_pdf_text(card.content))

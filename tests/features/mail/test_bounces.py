@@ -1,0 +1,207 @@
+"""What came back is read in the mailbox itself, whatever its server does, and nothing there is changed."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import replace
+from datetime import timedelta
+
+import keyring
+import pytest
+
+from secretariat.application import Application
+from secretariat.core import credentials
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.progress import Progress
+from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.rules import BounceReason, MessageState
+from secretariat.net import imap_mailbox_reader
+from tests.helpers import bounce_samples
+from tests.helpers.bounce_samples import build_raw_report
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER
+from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
+from tests.helpers.services.mail_sample import (
+    account_at,
+    add_association,
+    add_recipient,
+    build_email,
+    queue_messages,
+    states,
+)
+
+LETTER = b"From: Ami <ami@x.example>\r\nSubject: Bonjour\r\n\r\nMerci de votre envoi.\r\n"
+Serve = Callable[..., FakeMailbox]
+
+
+@pytest.fixture(autouse=True)
+def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
+
+
+@pytest.fixture
+def serve(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
+    """Yield a function that starts a fake IMAP server and configures the application to use it."""
+    add_association(app)
+    with ExitStack() as running:
+
+        def start(**given: object) -> FakeMailbox:
+            box = FakeMailbox(**given)  # type: ignore[arg-type]
+            server = running.enter_context(mailbox_server(box))
+            monkeypatch.setattr(imap_mailbox_reader, "PORT", server.port)
+            mail_account = replace(account_at(465), incoming="localhost")
+            credentials.save_password(mail_account.keyring_key, PASSWORD)
+            app.accounts = lambda: (mail_account,)
+            return box
+
+        yield start
+
+
+def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
+    """Record an accepted e-mail to each company; return the mailing id and message numbers by name."""
+    mailing = queue_messages(
+        app,
+        *(
+            build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example")
+            for name in names
+        ),
+    )
+    numbers = {}
+    while (due := app.outbox.claim_next_email(USER)) is not None:
+        app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
+        numbers[due.content.name] = due.number
+    return mailing, numbers
+
+
+def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Application, serve: Serve) -> None:
+    mailing, numbers = sent(app, "Abeille", "Bourdon", "Cigale", "Fourmi")
+    box = serve(
+        messages={
+            3: LETTER,
+            4: build_raw_report(bounce_samples.EXCHANGE, numbers["Abeille"]),
+            7: build_raw_report(bounce_samples.OUT_OF_OFFICE, numbers["Bourdon"]),
+            8: build_raw_report(bounce_samples.POSTFIX_DELAY, numbers["Cigale"]),
+            9: build_raw_report(bounce_samples.POSTFIX, "<another@program.example>"),
+            11: build_raw_report(bounce_samples.QMAIL, numbers["Fourmi"]),
+        }
+    )
+    result = app.mail_reader.read()
+    assert {row.name: row.trouble for row in result.messages} == {
+        "Abeille": BounceReason.FULL,
+        "Fourmi": BounceReason.UNKNOWN,
+    }
+    assert states(app.outbox.messages(mailing)) == {
+        "Abeille": "refused",
+        "Bourdon": "accepted",
+        "Cigale": "accepted",
+        "Fourmi": "refused",
+    }
+    assert box.opened == [4, 8, 9, 11]
+    assert result.errors == {}
+
+
+def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: Application, serve: Serve) -> None:
+    _mailing, numbers = sent(app, "Abeille", "Bourdon")
+    box = serve(messages={2: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])})
+    assert len(app.mail_reader.read().messages) == 1
+    assert app.mail_reader.read().messages == []
+    assert BounceAndUnsubscribeScanner(app).read().messages == []
+    box.messages[5] = build_raw_report(bounce_samples.POSTFIX, numbers["Bourdon"])
+    (row,) = app.mail_reader.read().messages
+    assert (row.name, box.opened) == ("Bourdon", [2, 5])
+    box.validity = 2  # the server numbered everything again
+    assert app.mail_reader.read().messages[0].state is MessageState.REFUSED
+    assert box.opened == [2, 5, 2, 5]
+
+
+def test_a_mailbox_of_5000_messages_is_read_from_the_last_month_on(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
+    _mailing, numbers = sent(app, "Abeille")
+    today = clock.today("Europe/Paris")
+    messages = dict.fromkeys(range(1, 5001), LETTER) | {
+        4000: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])
+    }
+    messages[10] = messages[4000]
+    box = serve(messages=messages, arrived_on={number: today - timedelta(days=40) for number in range(1, 1000)})
+    assert len(app.mail_reader.read().messages) == 1
+    assert box.opened == [4000]
+
+
+def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Application, serve: Serve) -> None:
+    _mailing, numbers = sent(app, "Abeille")
+    box = serve(messages={1: build_raw_report(bounce_samples.POSTFIX, numbers["Abeille"])})
+    for behaviour, message in (
+        ({"on_password": "NO [AUTHENTICATIONFAILED] IMAP is off"}, "ne laisse aucun programme lire cette boîte"),
+        ({"offers_plain": False}, "ne laisse aucun programme lire cette boîte"),  # cannot be told accents
+        ({"on_password": "NO [UNAVAILABLE] later"}, "demande de patienter"),
+        ({"cuts_at": "AUTHENTICATE"}, "Pas de réseau"),
+        ({"cuts_at": "FETCH"}, "Pas de réseau"),
+    ):
+        vars(box).update({"on_password": "", "offers_plain": True, "cuts_at": ""} | behaviour)
+        result = app.mail_reader.read()
+        assert result.messages == []
+        assert message in result.errors[USER]
+    box.cuts_at = ""
+    assert len(app.mail_reader.read().messages) == 1
+
+
+def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody_closes(
+    app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    silence = threading.Event()
+    box = serve(silence=silence)
+    with monkeypatch.context() as short:
+        short.setattr(BounceAndUnsubscribeScanner, "timeout_s", 0.05)
+        assert app.mail_reader.read().errors == {}
+    progress = Progress()
+    with ThreadPoolExecutor(1) as other:
+        look = other.submit(app.mail_reader.read, progress)
+        assert box.search_received.wait(30)
+        app.mail_reader.stop()
+        assert look.result(60).errors == {}
+    silence.set()
+
+
+def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, serve: Serve) -> None:
+    _mailing, numbers = sent(app, "Abeille")
+    box = serve(messages={1: build_raw_report(bounce_samples.POSTFIX, numbers["Abeille"])})
+    (allowed,) = app.accounts()
+    app.accounts = lambda: (replace(allowed, incoming=""),)
+    assert app.mail_reader.read().messages == []
+    assert box.opened == []
+
+
+def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Application, serve: Serve) -> None:
+    mailing = app.outbox.enqueue(
+        QueueMailing(
+            kind="newsletter",
+            title="La lettre",
+            sender=USER,
+            held_s=0,
+            stamp=app.newsletter.letters().stamp,
+            messages=[
+                build_email(add_recipient(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")
+            ],
+        )
+    )
+    opt_out_mail = b"Subject: =?utf-8?Q?Re_:_Ne_plus_recevoir_la_lettre?=\r\n\r\n"
+    box = serve(
+        messages={
+            1: b"From: Abeille <abeille@asso.example>\r\n" + opt_out_mail,
+            2: b"From: nobody@x.example\r\n" + opt_out_mail,
+            3: b"From: ami@x.example\r\nSubject: =?utf-99?Q?Ne?=\r\n\r\n",
+        }
+    )
+    result = app.mail_reader.read()
+    assert [opt_out.names for opt_out in result.ended] == [("Abeille",)]
+    assert (result.errors, box.opened) == ({}, [1, 2])
+    with pytest.raises(UserError):
+        app.undo(app.history(limit=1)[0].id)
+    assert states(app.outbox.messages(mailing)) == {"Abeille": "waiting"}

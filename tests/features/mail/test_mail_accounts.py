@@ -1,0 +1,166 @@
+"""An address and a password are enough to send; what is wrong is said where it can be mended."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import keyring
+import pytest
+
+from secretariat.core import credentials
+from secretariat.core.workstation_settings import Settings, load_settings
+from secretariat.features.mail import accounts
+from secretariat.features.mail.accounts import (
+    AccountTestStep,
+    Encryption,
+    MailAccount,
+    MailAccountError,
+    build_account_error,
+    detect_mail_provider,
+    load_mail_accounts,
+    save_mail_account,
+    verify_mail_account,
+)
+from secretariat.net import imap_mailbox_reader
+from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
+from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
+from tests.helpers.services.mail_sample import account
+
+
+@pytest.fixture(autouse=True)
+def _workstation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+
+
+@pytest.fixture
+def server() -> Iterator[MailServer]:
+    with mail_server() as running_server:
+        yield running_server
+
+
+def run_account_check(mail_account: MailAccount, password: str = PASSWORD) -> list[AccountTestStep]:
+    """Verify the account and return the steps that succeeded."""
+    steps: list[AccountTestStep] = []
+    verify_mail_account(mail_account, password, lambda step, _detail: steps.append(step))
+    return steps
+
+
+def test_an_account_is_tried_step_by_step_to_a_real_message(server: MailServer) -> None:
+    assert run_account_check(account(server)) == [
+        AccountTestStep.SERVER,
+        AccountTestStep.PASSWORD,
+        AccountTestStep.TEST,
+    ]
+    assert server.message(USER)["Subject"] == "Essai de Secrétariat"
+
+
+@pytest.mark.parametrize(
+    ("behaviour", "password", "field", "message"),
+    [
+        (SmtpBehaviour(), "faux", "password", "Mot de passe refusé par localhost"),
+        (SmtpBehaviour(on_sender="553 5.7.1 not yours"), PASSWORD, "address", "n’a pas le droit d’écrire"),
+        (SmtpBehaviour(rcpt_replies={USER: "550 5.1.1 unknown"}), PASSWORD, "address", "550 5.1.1 unknown"),
+    ],
+)
+def test_what_is_wrong_is_said_beside_its_field(
+    behaviour: SmtpBehaviour, password: str, field: str, message: str
+) -> None:
+    with mail_server(behaviour) as server, pytest.raises(MailAccountError) as refused:
+        run_account_check(account(server), password)
+    assert refused.value.field == field
+    assert message in str(refused.value)
+    assert server.accepted == []
+
+
+def test_there_is_no_way_round_a_server_that_proves_nothing(
+    server: MailServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", "")
+    with pytest.raises(MailAccountError, match="ne prouve pas son identité"):
+        run_account_check(account(server))
+    assert server.texts == 0
+
+
+def test_each_host_has_its_own_words() -> None:
+    ours = MailAccount(address="a@b.fr", server="smtp.gmail.com")
+    wrong = MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no")
+    google = build_account_error(ours, wrong)
+    assert google.wants_app_password
+    assert str(google).startswith("Google le refuse")
+    microsoft = build_account_error(replace(ours, server="smtp.office365.com"), wrong)
+    assert microsoft.wants_sign_in
+    assert build_account_error(
+        replace(ours, server="mx.asso.fr"), MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.139 off")
+    ).wants_sign_in
+    assert "465" in str(build_account_error(ours, MailConnectionError(MailConnectionFault.UNREACHABLE)))
+
+
+@pytest.mark.parametrize(
+    ("address", "exchanger", "name", "username"),
+    [
+        ("jean@orange.fr", "", "Orange", "jean@orange.fr"),
+        ("jean@free.fr", "", "Free", "jean"),
+        ("bureau@asso.fr", "mx1.mail.ovh.net.", "OVHcloud", "bureau@asso.fr"),
+        ("bureau@asso.fr", "ASPMX.L.GOOGLE.COM.", "Google", "bureau@asso.fr"),
+        ("bureau@asso.fr", "asso-fr.mail.protection.outlook.com.", "Microsoft 365", "bureau@asso.fr"),
+    ],
+)
+def test_the_host_of_an_address_is_found_by_its_domain_or_by_who_takes_its_mail(
+    monkeypatch: pytest.MonkeyPatch, address: str, exchanger: str, name: str, username: str
+) -> None:
+    monkeypatch.setattr(accounts, "_resolve_mx_hosts", lambda _domain: [exchanger])
+    provider = detect_mail_provider(address)
+    assert provider is not None
+    assert (provider.name, provider.derive_username(address)) == (name, username)
+
+
+def test_the_password_is_kept_by_the_keyring_and_never_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    kept: dict[tuple[str, str], str] = {}
+    monkeypatch.setattr(
+        keyring, "set_password", lambda service, user, password: kept.update({(service, user): password})
+    )
+    file = tmp_path / "settings.toml"
+    settings = Settings()
+    monkeypatch.setattr(Settings, "save", lambda self, _file=None, save=Settings.save: save(self, file))
+    mail_account = MailAccount(
+        address="a@b.fr", name="Amis", server="smtp.b.fr", port=587, encryption=Encryption.STARTTLS
+    )
+    assert save_mail_account(settings, mail_account, "très secret")
+    assert kept == {("secretariat:smtp.b.fr/", "a@b.fr"): "très secret"}
+    assert "secret" not in file.read_text("utf-8").replace("secretariat", "")
+    assert load_mail_accounts(load_settings(file)) == (mail_account,)
+    settings.accounts.append({"server": "half"})  # somebody wrote there by hand
+    assert load_mail_accounts(settings) == (mail_account,)
+
+
+def test_the_mailbox_is_tried_before_the_test_leaves_and_its_server_is_found_by_its_name(
+    server: MailServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    box = FakeMailbox()
+    with mailbox_server(box) as mailbox:
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
+        steps: list[AccountTestStep] = []
+        checked_account = verify_mail_account(
+            account(server), PASSWORD, lambda step, _detail: steps.append(step), reads_bounces=True
+        )
+        assert steps == [
+            AccountTestStep.SERVER,
+            AccountTestStep.PASSWORD,
+            AccountTestStep.MAILBOX,
+            AccountTestStep.TEST,
+        ]
+        assert checked_account.incoming == "localhost"
+        box.on_password = "NO IMAP is off"
+        with pytest.raises(MailAccountError, match="ne laisse aucun programme") as refused:
+            verify_mail_account(checked_account, PASSWORD, lambda *_step: None, reads_bounces=True)
+        assert refused.value.field == "refusals"
+    with pytest.raises(MailAccountError, match="serveur entrant") as refused:
+        verify_mail_account(account(server), PASSWORD, lambda *_step: None, reads_bounces=True)
+    assert refused.value.field == "incoming"
+    assert server.readers == [USER]
+    assert verify_mail_account(checked_account, PASSWORD, lambda *_step: None).incoming == ""

@@ -1,0 +1,98 @@
+"""``secretariat mail``: what was written, what leaves, what is said of it."""
+
+from __future__ import annotations
+
+import io
+import json
+from datetime import timedelta
+from pathlib import Path
+
+import keyring
+import pytest
+
+from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.core import credentials
+from secretariat.core.clock import FixedClock, SystemClock
+from secretariat.core.workstation_settings import load_settings
+from secretariat.features.mail import accounts
+from secretariat.features.mail.rules.smtp_providers import MailProvider
+from secretariat.features.mail.sender import MailSender
+from secretariat.net import imap_mailbox_reader
+from tests.helpers.bounce_samples import POSTFIX, build_raw_report
+from tests.helpers.cli.runner import Run
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, SmtpBehaviour, mail_server
+from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
+from tests.helpers.services.mail_sample import account, add_recipient, build_email, queue_messages
+
+
+class Terminal(io.StringIO):
+    def isatty(self) -> bool:
+        return True
+
+
+def written(file: Path) -> int:
+    """Two e-mails wait for their turn in a new association."""
+    yesterday = FixedClock(SystemClock().now() - timedelta(days=1))
+    app: Application = bootstrap.open_association(file, load_settings(), clock=yesterday)
+    readers = [
+        build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example")
+        for name in ("un", "deux")
+    ]
+    mailing = queue_messages(app, *readers)
+    app.store.close()
+    return mailing
+
+
+def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
+    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
+    file = tmp_path / "amis.secretariat"
+    assert run("new", file, "--name", "Amis").code == 0
+    mailing = written(file)
+
+    def mail(*arguments: object) -> list[dict[str, object]]:
+        rows: list[dict[str, object]] = json.loads(run("--db", file, "mail", *arguments, "--json").out)
+        return rows
+
+    assert mail("send", "--dry-run") == [{"id": mailing, "waiting": 2}]
+    refused = run("--db", file, "mail", "send")
+    assert (refused.code, "Pas d’adresse d’envoi" in refused.err) == (1, True)
+    assert "--refusals" in run("--db", file, "mail", "refusals").err
+    refuses, box = {"un@asso.example": "552 5.2.2 full"}, FakeMailbox()
+    with mail_server(SmtpBehaviour(rcpt_replies=refuses)) as server, mailbox_server(box) as mailbox:
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
+        mail_account = account(server)
+        monkeypatch.setattr(
+            accounts,
+            "detect_mail_provider",
+            lambda _address: MailProvider(name="Amis", server=mail_account.server, port=mail_account.port),
+        )
+        monkeypatch.setattr("sys.stdin", io.StringIO(f"{PASSWORD}\n"))
+        assert run("mail", "account", USER, "--name", "Amis", "--refusals").code == 0
+        assert load_settings().accounts[0]["address"] == USER
+        monkeypatch.setattr(credentials, "_session_passwords", {})  # another day, without a keyring
+        assert mail("send")["halt"] == "untyped"
+        monkeypatch.setattr("sys.stdin", Terminal())
+        monkeypatch.setattr("getpass.getpass", lambda prompt: PASSWORD if USER in prompt else "")
+        assert mail("send") == {"sent": 1, "until": None, "halt": None, "said": ""}
+        (row,) = mail("list")
+        assert row["emails"] == {"accepted": 1, "refused": 1}
+        assert {row["name"]: row["trouble"] for row in mail("show", mailing)} == {"deux": None, "un": "full"}
+        assert [row["name"] for row in mail("again", mailing, "--dry-run")] == ["un"]
+        server.behaviour.rcpt_replies.clear()
+        assert [row["name"] for row in mail("again", mailing)] == ["un"]
+        assert "1 e-mail envoyé" in run("--db", file, "mail", "send").out
+        assert run("--db", file, "mail", "post", mailing).code == 1  # nothing is left to post
+        box.messages[1] = build_raw_report(POSTFIX, str(server.message("deux@asso.example")["Message-ID"]))
+        assert [(row["name"], row["trouble"]) for row in mail("refusals")] == [("deux", "unknown")]
+        assert "0 e-mail revenu" in run("--db", file, "mail", "refusals").out
+    letter = tmp_path / "letter.eml"
+    letter.write_bytes(b"From: ami@x.example\n\nMerci")
+    assert "aucun message" in run("--db", file, "mail", "report", letter).err
+    assert run("--db", file, "mail", "show", mailing + 1).code == 1
+    assert sorted(server.readers) == ["deux@asso.example", USER, "un@asso.example"]

@@ -1,0 +1,449 @@
+"""E-mails leave by a real server, once each, whatever it does."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
+from datetime import timedelta
+from pathlib import Path
+
+import keyring
+import pytest
+
+from secretariat.application import Application
+from secretariat.bootstrap import open_association
+from secretariat.core import credentials
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.progress import Progress
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.change_feed import Changes
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.repair import repair_file
+from secretariat.features.mail.rows import DeliveryResult, MailAttachment
+from secretariat.features.mail.rules import BounceReason, SendingHaltReason
+from secretariat.features.mail.sender import MailSender
+from secretariat.features.members.commands import EditMember
+from secretariat.net import smtp_client
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, MailServer, SmtpBehaviour, mail_server
+from tests.helpers.services.mail_sample import (
+    account,
+    add_association,
+    add_recipient,
+    build_email,
+    queue_messages,
+    states,
+)
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.both_databases
+
+Serve = Callable[..., MailServer]
+
+
+@pytest.fixture(autouse=True)
+def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
+
+
+@pytest.fixture
+def serve(app: Application) -> Iterator[Serve]:
+    """Yield a function that starts a fake SMTP server and configures the application to use it."""
+    add_association(app)
+    with ExitStack() as running:
+
+        def start(*, is_wrapped: bool = True, **behaviour: object) -> MailServer:
+            server = running.enter_context(mail_server(SmtpBehaviour(**behaviour), is_wrapped=is_wrapped))  # type: ignore[arg-type]
+            mail_account = account(server)
+            credentials.save_password(mail_account.keyring_key, PASSWORD)
+            app.accounts = lambda: (mail_account,)
+            return server
+
+        yield start
+
+
+def write_to(app: Application, *names: str, **given: object) -> int:
+    """One e-mail to each company, which is made for it."""
+    readers = [
+        build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example") for name in names
+    ]
+    return queue_messages(app, *readers, **given)  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize("is_wrapped", [True, False])
+def test_each_reader_gets_his_own_message_with_its_files(
+    app: Application, serve: Serve, clock: FixedClock, is_wrapped: bool
+) -> None:
+    server = serve(is_wrapped=is_wrapped)
+    attachment = MailAttachment(name="Convocation, « AG ».pdf", content=b"%PDF-1.7 \x00\xff")
+    abeille = add_recipient(app, "Abeille & Fils, SARL", "abeille@asso.example")
+    mailing = queue_messages(
+        app, build_email(abeille, "Abeille & Fils, SARL", "abeille@asso.example", files=[attachment])
+    )
+    assert app.deliver().sent == 1
+    message = server.message("abeille@asso.example")
+    assert [address.addr_spec for address in message["To"].addresses] == ["abeille@asso.example"]
+    assert message["From"].addresses[0].display_name == "Arvenne, « Numérique »"
+    assert message["Message-ID"].endswith("@asso.example>")
+    assert message["X-Unsent"] is None
+    text, page = message.get_body(("plain",)), message.get_body(("html",))
+    assert text is not None
+    assert page is not None
+    assert text.get_content().replace("\r\n", "\n") == "Bonjour Abeille & Fils, SARL,\n.\nÀ bientôt\n"
+    (attached,) = message.iter_attachments()
+    assert (attached.get_filename(), attached.get_content()) == (attachment.name, attachment.content)
+    (row,) = app.outbox.messages(mailing)
+    assert (str(row.state), row.sent_on, row.reply) == ("accepted", clock.today(), "250 taken")
+    assert app.outbox.message_content(row.id).files == (attachment,)
+
+
+def test_a_message_that_is_held_waits_and_may_be_taken_back(app: Application, serve: Serve, clock: FixedClock) -> None:
+    server = serve()
+    write_to(app, "abeille", "balise", held_s=20)
+    result = app.deliver()
+    assert (result.sent, result.until) == (0, clock.now() + timedelta(seconds=20))
+    app.undo()
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver() == DeliveryResult()
+    assert server.accepted == []
+    assert app.outbox.mailings() == ()
+
+
+def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
+    refused = "550 5.1.1 unknown user"
+    server = serve(rcpt_replies={"cinq@asso.example": refused})
+    mailing = write_to(app, "un", "deux", "trois", "quatre", "cinq", "six")
+    assert app.deliver().sent == 5
+    row = next(row for row in app.outbox.messages(mailing) if row.name == "cinq")
+    assert (str(row.state), row.reply, row.trouble, row.is_ready) == ("refused", refused, BounceReason.UNKNOWN, False)
+    with pytest.raises(UserError):
+        app.undo()  # five have left
+    member = app.members.member(row.party_id)
+    app.members.edit_member(EditMember(party_id=member.id, version=member.version, email="nouveau@asso.example"))
+    rows = app.outbox.messages(mailing)
+    assert [row.name for row in rows if row.is_ready] == ["cinq"]
+    assert app.outbox.resend([row.id for row in rows]) == 1
+    with pytest.raises(UserError):
+        app.outbox.resend([row.id for row in rows])
+    clock.instant += timedelta(seconds=20)
+    assert app.deliver().sent == 1
+    assert sorted(server.readers) == sorted(
+        [
+            "un@asso.example",
+            "deux@asso.example",
+            "trois@asso.example",
+            "quatre@asso.example",
+            "six@asso.example",
+            "nouveau@asso.example",
+        ]
+    )
+    assert "Bonjour cinq" in str(server.message("nouveau@asso.example").get_body(("plain",)))
+    assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+@pytest.mark.parametrize("pipelines", [False, True])
+@pytest.mark.parametrize("habit", [{}, {"takes_any_text": True}, {"hangs_up_on_refusal": True}], ids=str)
+def test_a_refused_reader_shifts_no_answer_to_the_next_one_however_the_server_is_spoken_to(
+    app: Application, serve: Serve, pipelines: bool, habit: dict[str, bool]
+) -> None:
+    server = serve(rcpt_replies={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, **habit)
+    mailing = write_to(app, "un", "deux", "trois")
+    app.deliver()
+    assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "refused", "trois": "accepted"}
+    assert server.readers == ["un@asso.example", "trois@asso.example"]
+
+
+def test_what_is_sent_again_is_taken_back_only_while_it_is_held(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
+    server = serve(rcpt_replies={"un@asso.example": "552 5.2.2 mailbox full"})
+    mailing = write_to(app, "un")
+    app.deliver()
+    (refused,) = app.outbox.messages(mailing)
+    server.behaviour.rcpt_replies = {}
+    app.outbox.resend([refused.id])
+    result = app.deliver()
+    assert (result.sent, result.until) == (0, clock.now() + timedelta(seconds=20))
+    app.undo()
+    with pytest.raises(UserError):
+        app.redo()
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver() == DeliveryResult()
+    app.outbox.resend([refused.id])
+    clock.instant += timedelta(seconds=20)
+    assert app.deliver().sent == 1
+    with pytest.raises(UserError, match="Déjà parti pour un"):
+        app.undo()
+    assert states(app.outbox.messages(mailing)) == {"un": "accepted"}
+    assert server.readers == ["un@asso.example"]
+
+
+def test_the_address_that_an_email_left_for_is_not_undone(app: Application, serve: Serve, clock: FixedClock) -> None:
+    serve()
+    mailing = write_to(app, "un", held_s=20)
+    (row,) = app.outbox.messages(mailing)
+    member = app.members.member(row.party_id)
+    app.members.edit_member(EditMember(party_id=member.id, version=member.version, email="nouveau@asso.example"))
+    clock.instant += timedelta(seconds=20)
+    assert app.deliver().sent == 1
+    with pytest.raises(UserError):
+        app.undo()
+    assert [message.address for message in app.outbox.messages(mailing)] == ["nouveau@asso.example"]
+
+
+def test_what_is_cut_before_the_answer_is_uncertain_and_never_sent_again_by_itself(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
+    server = serve(cuts_before_answer={1})
+    mailing = write_to(app, "un", "deux", "trois")
+    assert app.deliver().sent == 2
+    assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "uncertain", "trois": "accepted"}
+    clock.instant += timedelta(days=8)
+    assert app.deliver().sent == 0
+    assert len(server.accepted) == 3  # only the server knows that it had the second one
+    (row,) = [row for row in app.outbox.messages(mailing) if row.name == "deux"]
+    assert not row.is_ready
+    app.outbox.mark_sent(mailing, message_ids=[row.id])
+    assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+def test_a_text_that_is_cut_is_in_doubt_or_sent_again_but_never_twice(app: Application, serve: Serve) -> None:
+    server = serve(cuts_in_text={0, 2})
+    heavy = MailAttachment(name="Comptes.pdf", content=bytes(range(256)) * 40_000)
+    readers = [
+        build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example", files=[heavy])
+        for name in ("un", "deux", "trois")
+    ]
+    mailing = queue_messages(app, *readers)
+    assert app.deliver().sent == 1
+    assert server.readers == ["deux@asso.example"]
+    states_by_name = states(app.outbox.messages(mailing))
+    assert states_by_name["deux"] == "accepted"
+    assert {states_by_name["un"], states_by_name["trois"]} <= {"later", "uncertain"}
+
+
+def test_a_server_that_asks_for_patience_is_asked_again_for_five_days(
+    app: Application, serve: Serve, clock: FixedClock
+) -> None:
+    server = serve(rcpt_replies={"un@asso.example": "452 4.2.2 mailbox full"})
+    mailing = write_to(app, "un", "deux")
+    assert app.deliver().sent == 1
+    waits = []
+    while (row := app.outbox.messages(mailing)[1]).next_at is not None:
+        waits.append(row.next_at - clock.now())
+        clock.instant = row.next_at
+        assert app.deliver().sent == 0
+    assert waits == [timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), *[timedelta(days=1)] * 5]
+    assert (str(row.state), row.trouble, row.attempts, row.is_ready) == ("refused", BounceReason.FULL, 9, True)
+    assert server.readers == ["deux@asso.example"]
+
+
+def test_too_many_messages_is_no_failure_of_anybody(app: Application, serve: Serve, clock: FixedClock) -> None:
+    too_many = "451 4.7.1 too many messages, slow down"
+    server = serve(rcpt_replies={"deux@asso.example": too_many})
+    mailing = write_to(app, "un", "deux", "trois")
+    assert app.deliver(Hurried()).sent == 2
+    deux = next(row for row in app.outbox.messages(mailing) if row.name == "deux")
+    assert (str(deux.state), deux.attempts, deux.next_at) == ("later", 0, clock.now() + timedelta(minutes=15))
+    server.behaviour.on_sender = too_many
+    clock.instant += timedelta(minutes=15)
+    write_to(app, *(f"lecteur-{rank}" for rank in range(9)))
+    progress = Hurried()
+    result = app.deliver(progress)
+    assert (result.sent, result.halt, result.until) == (0, SendingHaltReason.LIMIT, clock.now() + timedelta(minutes=15))
+    assert progress.rests == [1, 2, 4, 8, 16, 32]  # twice as slow each time, then not at all for a while
+    server.behaviour.on_sender, server.behaviour.rcpt_replies = "250 ok", {}
+    clock.instant += timedelta(minutes=15)
+    assert app.deliver().sent == 10
+
+
+class Hurried(Progress):
+    """Does not wait between two messages, but notes how long."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.rests: list[int] = []
+
+    def sleep(self, seconds: float) -> bool:
+        self.rests.append(round(seconds))
+        return False
+
+
+def test_who_asks_to_stop_is_obeyed_after_the_message_under_way(app: Application, serve: Serve) -> None:
+    server = serve()
+    mailing = write_to(app, "un", "deux", "trois")
+    assert app.deliver(Stopping(after=2)).sent == 2
+    app.outbox.pause(mailing)
+    assert app.deliver().sent == 0
+    app.outbox.resume(mailing)
+    assert app.deliver().sent == 1
+    assert server.readers == ["un@asso.example", "deux@asso.example", "trois@asso.example"]
+
+
+class Stopping(Progress):
+    """Is asked to stop while the postman rests after so many messages."""
+
+    def __init__(self, after: int) -> None:
+        super().__init__()
+        self._left = after
+
+    def sleep(self, _seconds: float) -> bool:
+        self._left -= 1
+        if not self._left:
+            self.cancel()
+        return self.is_cancelled
+
+
+def test_nothing_leaves_without_a_proof_of_who_the_server_is(
+    app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", "")
+    server = serve()
+    mailing = write_to(app, "un")
+    result = app.deliver()
+    assert (result.sent, result.halt) == (0, SendingHaltReason.SERVER)
+    assert "identité" in result.halt_detail
+    assert (server.texts, states(app.outbox.messages(mailing))) == (0, {"un": "waiting"})
+
+
+def test_nothing_leaves_in_clear(app: Application, serve: Serve) -> None:
+    server = serve(is_wrapped=False, offers_tls=False)
+    write_to(app, "un")
+    assert app.deliver().halt is SendingHaltReason.SERVER
+    assert server.texts == 0
+
+
+def test_a_wrong_password_costs_no_message_its_turn(app: Application, serve: Serve) -> None:
+    server = serve()
+    write_to(app, "un")
+    (mail_account,) = app.accounts()
+    credentials.save_password(mail_account.keyring_key, "autre")
+    assert app.deliver().halt is SendingHaltReason.PASSWORD
+    credentials.save_password(mail_account.keyring_key, PASSWORD)
+    assert app.deliver().sent == 1
+    assert server.readers == ["un@asso.example"]
+
+
+def test_a_password_that_nothing_kept_is_asked_for_and_no_server_is_blamed(
+    app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server = serve()
+    write_to(app, "un")
+    monkeypatch.setattr(credentials, "_session_passwords", {})  # the program was closed since
+    monkeypatch.setattr(keyring, "get_password", lambda *_args: None)
+    assert app.deliver().halt is SendingHaltReason.UNTYPED
+    assert server.connection_count == 0
+    credentials.save_password(app.accounts()[0].keyring_key, PASSWORD)
+    assert app.deliver().sent == 1
+
+
+def test_a_server_that_is_away_or_silent_is_asked_again_a_minute_later(
+    app: Application, serve: Serve, clock: FixedClock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server = serve(wait=threading.Event())
+    monkeypatch.setattr(smtp_client, "TIMEOUT_S", 0.3)
+    mailing = write_to(app, "un")
+    assert app.deliver().sent == 0
+    assert states(app.outbox.messages(mailing)) == {"un": "uncertain"}  # the text had left
+    server.server_close()
+    write_to(app, "deux")
+    result = app.deliver()
+    assert (result.halt, result.until) == (SendingHaltReason.NETWORK, clock.now() + timedelta(minutes=1))
+
+
+def test_a_server_that_hangs_up_now_and_then_is_called_again(app: Application, serve: Serve) -> None:
+    server = serve(max_per_connection=2)
+    write_to(app, "un", "deux", "trois", "quatre", "cinq")
+    assert app.deliver().sent == 5
+    assert server.connection_count == 3
+
+
+def test_two_seats_that_send_at_once_send_once(app: Application, serve: Serve) -> None:
+    server = serve()
+    names = [f"lecteur-{rank}" for rank in range(30)]
+    mailing = write_to(app, *names)
+    with other_workstation(app) as other, ThreadPoolExecutor() as pool:
+        other.accounts = app.accounts
+        results = list(pool.map(lambda workstation: workstation.deliver(), (app, other)))
+    assert sum(result.sent for result in results) == 30
+    assert sorted(server.readers) == sorted(f"{name}@asso.example" for name in names)
+    assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Application, serve: Serve) -> None:
+    serve()
+    mailing = write_to(app, "un", "deux")
+    heard: list[Changes] = []
+    with other_workstation(app) as other:
+        other.changes.subscribe(heard.append)
+        before = len(app.history())
+        app.deliver()
+        other.store.poll()
+        assert len(app.history()) == before
+        assert [set(changes.tables) for changes in heard if "message" in changes.tables] != []
+        assert not any(changes.is_undoable for changes in heard)
+        assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in", "opened by a colleague")
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize(
+    "way", ["restored", "repaired", "worked in", "copied by hand", "put back", "other computer", *STILL_ITS_OWN]
+)
+def test_what_waited_in_a_copy_does_not_leave_a_second_time(
+    app: Application, serve: Serve, clock: FixedClock, way: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server, file = serve(), Path(app.store.target)
+    mailing, backup = write_to(app, "abeille"), app.backup_now()
+    assert backup is not None
+    by_hand = file.with_stem("asso - Copie")
+    with raw_connection(file) as open_one, closing(sqlite3.connect(by_hand)) as copy:
+        open_one.backup(copy)
+        copy.execute("PRAGMA journal_mode=WAL")  # as the file manager leaves it
+    if way not in STILL_ITS_OWN:
+        app.deliver()
+    app.close_without_backup()
+    if way == "restored":
+        restore_backup(backup.path, file, now=clock.now())
+    elif way == "repaired":
+        file.write_bytes(bytes(4096))
+        repair_file(file, now=clock.now())
+    elif way == "worked in":
+        file = backup.path.rename(file.with_stem("copie"))
+    elif way == "copied by hand":
+        file = by_hand
+    elif way == "put back":
+        by_hand.replace(file)
+    elif way == "other computer":
+        monkeypatch.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
+        file = by_hand
+    elif way == "opened by a colleague":
+        with monkeypatch.context() as elsewhere:
+            elsewhere.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
+            open_association(file, Settings(seat="other"), clock=clock).close_without_backup()
+    elif way == "renamed":
+        file = file.rename(file.with_stem("nouveau nom"))
+    elif way == "its copy was worked in":
+        clock.instant += timedelta(hours=2)
+        trial = open_association(by_hand, Settings(), clock=clock)
+        trial.backup_now()
+        trial.close_without_backup()
+    again = open_association(
+        file, Settings(seat="other" if way == "other computer" else app.store.workstation), clock=clock
+    )
+    again.accounts = app.accounts
+    again.deliver()
+    assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way in STILL_ITS_OWN else "uncertain"}
+    assert len(server.readers) == 1
+    again.close_without_backup()

@@ -1,0 +1,446 @@
+"""What the outbox takes, keeps and tells; nothing leaves here."""
+
+from __future__ import annotations
+
+import tracemalloc
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from pypdf import PdfReader
+from sqlalchemy import update
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.models import Message, MessageFile
+from secretariat.features.mail.rows import ClaimedEmail, MailAttachment, OutgoingMessage
+from secretariat.features.mail.rules import COPY_MAILING_KIND, BounceReason, MessageState, ReturnReason
+from secretariat.features.mail.sender import build_outbox_mail
+from secretariat.features.members.commands import AddMember, EditMember
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.rules import Channel
+from secretariat.pdf.writer import PdfWriter
+from tests.helpers.mail_server import USER
+from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
+
+pytestmark = pytest.mark.both_databases
+
+
+def pdf(own: str, font: bytes) -> MailAttachment:
+    """Build a PDF attachment with its own text streams and the given font stream."""
+    streams = b"".join(
+        b"%d 0 obj\n<</Length %d>>\nstream\n%s\nendstream\nendobj\n" % (rank, len(stream), stream)
+        for rank, stream in enumerate((own.encode() * 20, font, own.encode()), start=1)
+    )
+    return MailAttachment(name="Convocation.pdf", content=b"%PDF-1.7\n" + streams + b"%%EOF\n")
+
+
+@pytest.fixture(autouse=True)
+def _association(app: Application) -> None:
+    add_association(app)
+
+
+def letter(party_id: int, name: str, channel: Channel = Channel.PAPER) -> OutgoingMessage:
+    """Build an outgoing letter with a PDF attachment."""
+    address = f"{name}\n1 rue du Port\n79000 NIORT"
+    return OutgoingMessage(party_id=party_id, name=name, channel=channel, address=address, files=(pdf(name, b"f"),))
+
+
+def test_files_come_back_as_they_were_and_what_they_share_is_kept_once(app: Application) -> None:
+    font = bytes(range(256)) * 130
+    files = [pdf(f"Lecteur {rank}", font) for rank in range(50)]
+    before = _kept(app)
+    mailing = queue_messages(
+        app,
+        *(
+            build_email(
+                add_recipient(app, f"E{rank}", f"e{rank}@asso.example"),
+                f"E{rank}",
+                f"e{rank}@asso.example",
+                files=[file],
+            )
+            for rank, file in enumerate(files)
+        ),
+    )
+    rows = sorted(app.outbox.messages(mailing), key=lambda row: row.id)
+    assert [app.outbox.message_content(row.id).files for row in rows] == [(file,) for file in files]
+    assert _kept(app) - before < len(font) + 50 * 500
+
+
+def test_each_message_leaves_with_its_own_files_though_several_are_read_together(app: Application) -> None:
+    large = MailAttachment(name="Comptes.ods", content=bytes(range(256)) * 2_000, media_type="application/octet-stream")
+    files = [(pdf(f"Lecteur {rank}", b"font" * 2_000), *[large] * (rank % 30 == 1)) for rank in range(70)]
+    queue_messages(
+        app, *(build_email(0, f"E{rank}", f"e{rank}@asso.example", files=own) for rank, own in enumerate(files))
+    )
+    assert [due.content.files for due in iter(lambda: app.outbox.claim_next_email(USER), None)] == files
+
+
+def _kept(app: Application) -> int:
+    from sqlalchemy import func, select
+
+    from secretariat.db.attachments import attachment
+
+    with app.store.read() as unit:
+        return unit.session.scalar(select(func.coalesce(func.sum(func.length(attachment.c.content)), 0))) or 0
+
+
+@pytest.mark.parametrize("content", [b"", b"a", b"/Length 5000>>stream\n" * 3, b"/Length 9000>>stream\n" + b"x" * 8000])
+def test_any_file_comes_back_whole(app: Application, content: bytes) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    file = MailAttachment(name="a.bin", content=content, media_type="application/octet-stream")
+    for _index in range(2):
+        mailing = queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example", files=[file, file]))
+        (row,) = app.outbox.messages(mailing)
+        assert app.outbox.message_content(row.id).files == (file, file)
+
+
+def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Application) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+
+    def most(count: int) -> int:
+        def iter_messages() -> Iterator[OutgoingMessage]:
+            for rank in range(count):
+                yield build_email(
+                    party_id, "Abeille", "abeille@asso.example", files=[pdf(f"{rank}", b"%d" % rank * 8_000)]
+                )
+
+        tracemalloc.start()
+        app.outbox.enqueue(QueueMailing(title="Lettre", sender="a@asso.example", messages=iter_messages()))
+        _now, peak = tracemalloc.get_traced_memory()
+        tracemalloc.stop()
+        return peak
+
+    app.store.stop_background_checkpoints()  # a file at rest is read whole, by another thread
+    most(10)
+    assert most(2_000) < most(500) + 2_000_000
+
+
+def test_an_impossible_address_or_file_keeps_nobody_else_here(app: Application) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    heavy = MailAttachment(name="Film.mp4", content=bytes(MAX_ATTACHMENT_SIZE + 1), media_type="video/mp4")
+    mailing = queue_messages(
+        app,
+        build_email(party_id, "Abeille,\n« et » Cie", "abeille@asso.example"),
+        build_email(party_id, "Accent", "hélène@asso.example"),
+        build_email(party_id, "Rien", "nulle part"),
+        build_email(party_id, "Lourd", "lourd@asso.example", files=[heavy]),
+    )
+    rows = {row.name: row for row in app.outbox.messages(mailing)}
+    assert states(rows.values()) == {
+        "Abeille, « et » Cie": "waiting",
+        "Accent": "refused",
+        "Rien": "refused",
+        "Lourd": "refused",
+    }
+    assert (rows["Accent"].trouble, rows["Lourd"].trouble) == (BounceReason.UNKNOWN, BounceReason.HEAVY)
+    with pytest.raises(UserError):  # the same files are as heavy as before
+        app.outbox.resend([rows["Lourd"].id])
+    with pytest.raises(UserError):
+        queue_messages(app, build_email(party_id, "Lourd", "lourd@asso.example", files=[heavy]))
+    with pytest.raises(UserError):
+        queue_messages(app)
+
+
+def test_one_mailing_is_one_entry_and_is_taken_back_as_long_as_nothing_left(app: Application) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    before = len(app.history())
+    mailing = queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example"), letter(party_id, "Abeille"))
+    assert len(app.history()) == before + 1
+    app.outbox.withdraw(mailing)
+    assert app.outbox.mailings() == app.outbox.party_messages(party_id) == ()
+    with pytest.raises(UserError):
+        app.redo()  # it would leave at once
+    mailing = queue_messages(app, letter(party_id, "Abeille"))
+    app.outbox.mark_sent(mailing)
+    with pytest.raises(UserError):
+        app.outbox.withdraw(mailing)
+
+
+def test_what_is_written_again_takes_the_place_of_what_waits(app: Application, clock: FixedClock) -> None:
+    party_id, other = (add_recipient(app, name, f"{name}@asso.example") for name in ("abeille", "balise"))
+
+    def write(*party_ids: int) -> int:
+        clock.instant = clock.instant.replace(minute=clock.instant.minute + 1)
+        messages = [letter(party_id, f"{party_id}") for party_id in party_ids]
+        about = {"kind": "invitation", "about_table": "event", "about_id": 7}
+        return app.outbox.enqueue(QueueMailing(title="Invitation", messages=messages, **about))  # type: ignore[arg-type]
+
+    first, second = write(party_id, other), write(party_id)
+    assert [row.party_id for row in app.outbox.messages(first)] == [other]
+    assert set(app.outbox.previous_messages("invitation", "event", 7)) == {party_id, other}
+    app.undo()
+    assert [row.party_id for row in app.outbox.messages(first)] == [party_id, other]
+    assert second not in [row.id for row in app.outbox.mailings()]
+
+
+def test_printed_is_not_posted_and_posted_may_come_back(app: Application) -> None:
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    mailing = queue_messages(app, letter(party_id, "Abeille"), letter(party_id, "Main", Channel.HAND))
+    assert states(app.outbox.messages(mailing)) == {"Abeille": "printed", "Main": "printed"}
+    posted = next(row for row in app.outbox.messages(mailing) if row.name == "Abeille")
+    with pytest.raises(UserError):
+        app.outbox.record_return(posted.id, ReturnReason.GONE)
+    assert app.outbox.mark_sent(mailing) == 2
+    assert states(app.outbox.messages(mailing)) == {"Abeille": "posted", "Main": "handed"}
+    with pytest.raises(UserError):
+        app.outbox.mark_sent(mailing)
+    assert [row.id for row in app.outbox.search_posted_letters("abeille")] == [posted.id]
+    app.outbox.record_return(posted.id, ReturnReason.GONE)
+    (row,) = app.outbox.mailings("ABEILLE")
+    assert app.outbox.mailings("a’beille") == (row,)
+    assert row.letters == {MessageState.RETURNED: 1, MessageState.HANDED: 1}
+    app.undo()
+    assert states(app.outbox.messages(mailing))["Abeille"] == "posted"
+
+
+def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: Application, tmp_path: Path) -> None:
+    party_id = add_recipient(app, "Abeille", "")
+    with app.store.write("A member joins") as unit:
+        category = unit.add(Category(name="Entreprises")).id
+        unit.add(Membership(party_id=party_id, number="7", category_id=category, joined_on=date(2020, 1, 1)))
+        party = unit.get(Party, party_id)
+        party.street, party.postcode, party.city = "1 rue du Port", "79000", "Niort"
+    buffer = BytesIO()
+    with PdfWriter(buffer, title="Lettre", author="Amis") as document:
+        document.add_page(document.new_canvas())
+    page = MailAttachment(name="Lettre.pdf", content=buffer.getvalue())
+    mailing = queue_messages(app, replace(letter(party_id, "Abeille"), files=(page,)))
+    app.outbox.mark_sent(mailing)
+    (row,) = app.outbox.messages(mailing)
+    app.outbox.record_return(row.id, ReturnReason.GONE)
+    member = app.members.member(party_id)
+    app.members.edit_member(EditMember(party_id=party_id, version=member.version, street="9 quai de la Sèvre"))
+    (row,) = app.outbox.messages(mailing)
+    assert row.is_ready
+    app.outbox.resend([row.id])
+    target = tmp_path / "lettres.pdf"
+    assert app.print_resent_letters(mailing, target) == 1
+    cover, *kept = PdfReader(target).pages
+    assert "9 QUAI DE LA SEVRE" in cover.extract_text().upper()
+    assert len(kept) == 1
+    assert app.print_letters(mailing, target) == 1
+    assert len(PdfReader(target).pages) == 2
+
+
+def test_members_who_share_an_e_mail_each_have_it_in_their_sheet(app: Application) -> None:
+    ids = [add_recipient(app, name, "siege@asso.example") for name in ("Abeille", "Balise")]
+    file = MailAttachment(name="a.pdf", content=b"%PDF")
+    first = build_email(ids[0], "Abeille", "siege@asso.example", files=(file,))
+    shared = replace(first, also_for=(replace(first, party_id=ids[1], name="Balise"),))
+    mailing = queue_messages(app, shared)
+    for party_id in ids:
+        (row,) = app.outbox.party_messages(party_id)
+        assert app.outbox.message_content(row.id).files == (file,)
+    assert app.outbox.mailing(mailing).reader_count == 2
+
+
+def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
+    """One e-mail with the papers of two members; its mailing and the members."""
+    ids = {name: add_recipient(app, name, "siege@asso.example") for name in ("Abeille", "Balise")}
+    first, second = (
+        build_email(
+            party_id, name, "siege@asso.example", files=(MailAttachment(name=f"{name}.pdf", content=name.encode()),)
+        )
+        for name, party_id in ids.items()
+    )
+    shared = replace(first, also_for=(replace(second, subject=first.subject, text=first.text),))
+    return queue_messages(app, shared, sender=sender), list(ids.values())
+
+
+def _drain_outbox(app: Application, state: MessageState) -> list[tuple[str, list[str]]]:
+    """Where each e-mail that is due goes, and with which files."""
+    deliveries = []
+    while (due := app.outbox.claim_next_email(USER)) is not None:
+        app.outbox.record_outcome(due.number, state, "550 5.1.1" if state is MessageState.REFUSED else "250 ok")
+        deliveries.append((due.content.address, [file.name for file in due.content.files]))
+    return deliveries
+
+
+@pytest.mark.parametrize("moved", [0, 1])
+def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Application, moved: int) -> None:
+    mailing, ids = _shared(app)
+    names = ["Abeille.pdf", "Balise.pdf"]
+    assert _drain_outbox(app, MessageState.REFUSED) == [("siege@asso.example", names)]
+    version = app.members.member(ids[moved]).version
+    app.members.edit_member(EditMember(party_id=ids[moved], version=version, email="ailleurs@asso.example"))
+    app.outbox.resend([row.id for row in app.outbox.messages(mailing)], held_s=0)
+    assert dict(_drain_outbox(app, MessageState.ACCEPTED)) == {
+        "ailleurs@asso.example": [names[moved]],
+        "siege@asso.example": [names[1 - moved]],
+    }
+
+
+def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:
+    (draft,) = app.write_drafts(_shared(app, sender="")[0], tmp_path)
+    assert all(name in draft.read_text() for name in ("Abeille.pdf", "Balise.pdf"))
+
+
+def test_two_texts_to_one_address_are_two_drafts(app: Application, tmp_path: Path) -> None:
+    first = build_email(add_recipient(app, "Abeille", "siege@asso.example"), "Abeille", "siege@asso.example")
+    second = replace(
+        first, party_id=add_recipient(app, "Balise", "siege@asso.example"), name="Balise", text="Autre somme"
+    )
+    assert len(app.write_drafts(queue_messages(app, first, second, sender=""), tmp_path)) == 2
+
+
+def test_a_shared_e_mail_that_was_kept_as_one_is_copied_to_no_other_address(app: Application) -> None:
+    mailing, ids = _shared(app)
+    first, second = app.outbox.messages(mailing)
+    with app.store.write("As before") as unit:
+        unit.session.execute(update(MessageFile).where(MessageFile.message_id == second.id).values(message_id=first.id))
+    app.members.edit_member(EditMember(party_id=ids[0], version=app.members.member(ids[0]).version, email="a@b.fr"))
+    (copy,) = app.outbox.messages(app.outbox.send_copy(first.id, USER))
+    assert copy.address == "siege@asso.example"
+
+
+def test_the_kept_e_mail_lacks_the_papers_of_who_was_withdrawn_from_it(app: Application) -> None:
+    first, second = app.outbox.messages(_shared(app)[0])
+    with app.store.write("Withdrawn") as unit:
+        unit.get(Message, second.id).state = MessageState.WITHDRAWN
+    assert _drain_outbox(app, MessageState.ACCEPTED) == [("siege@asso.example", ["Abeille.pdf"])]
+    assert [file.name for file in app.outbox.message_content(first.id).files] == ["Abeille.pdf"]
+
+
+def test_the_copy_of_a_letter_that_can_be_left_says_how(app: Application) -> None:
+    letter = build_email(add_recipient(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
+    link = '<a href="mailto:b@asso.example?subject=Ne%20plus%20recevoir%20la%20lettre">'
+    emails = [
+        build_outbox_mail(ClaimedEmail(number="", kind=COPY_MAILING_KIND, content=replace(letter, page=page)))
+        for page in (link, "")
+    ]
+    assert [email.unsubscribe_subject for email in emails] == ["Ne plus recevoir la lettre", ""]
+
+
+def test_a_mailing_is_found_by_the_subject_of_its_messages(app: Application) -> None:
+    message = build_email(add_recipient(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
+    mailing = queue_messages(app, replace(message, subject="Déménagement du siège"))
+    assert [row.id for row in app.outbox.mailings("siege demenagement")] == [mailing]
+    assert not app.outbox.mailings("siege social")
+
+
+def test_only_a_registered_letter_takes_the_number_of_the_post(app: Application) -> None:
+    (plain,) = app.outbox.messages(queue_messages(app, letter(add_recipient(app, "Abeille", ""), "Abeille")))
+    with pytest.raises(UserError, match="recommand"):
+        app.outbox.record_tracking(plain.id, "1A 123")
+
+
+BOUNCE = """From: MAILER-DAEMON@mx.example
+To: secretariat@asso.example
+Subject: Undelivered
+MIME-Version: 1.0
+Content-Type: multipart/report; report-type=delivery-status; boundary="b"
+
+--b
+Content-Type: text/plain
+
+Sorry.
+--b
+Content-Type: message/delivery-status
+
+Reporting-MTA: dns; mx.example
+
+Final-Recipient: rfc822; abeille@asso.example
+Action: {action}
+Status: 5.2.2
+Diagnostic-Code: smtp; 552 5.2.2 Mailbox full
+
+--b
+Content-Type: text/rfc822-headers
+
+Message-ID: {number}
+Subject: Convocation
+
+--b--
+"""
+
+
+def test_a_failure_report_counts_only_when_it_quotes_one_of_our_messages(app: Application) -> None:
+    from sqlalchemy import select
+
+    from secretariat.features.mail.models import Message
+
+    party_id = add_recipient(app, "Abeille", "abeille@asso.example")
+    queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example"))
+    with app.store.read() as unit:
+        number = unit.session.scalar(select(Message.number))
+    for action, quoted in (("failed", "<other@asso.example>"), ("delayed", number)):
+        assert app.outbox.import_bounce_report(BOUNCE.format(action=action, number=quoted).encode()) is None
+    assert (
+        app.outbox.import_bounce_report(f"From: ami@x.example\nIn-Reply-To: {number}\n\nMerci {number}".encode())
+        is None
+    )
+    row = app.outbox.import_bounce_report(BOUNCE.format(action="failed", number=number).encode())
+    assert row is not None
+    assert (str(row.state), row.trouble, row.reply) == ("refused", BounceReason.FULL, "552 5.2.2 Mailbox full")
+
+
+def test_what_a_server_reports_is_nobodys_to_undo(app: Application) -> None:
+    mailing = queue_messages(
+        app, build_email(add_recipient(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")
+    )
+    due = app.outbox.claim_next_email(USER)
+    assert due is not None
+    app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
+    app.outbox.import_bounce_report(BOUNCE.format(action="failed", number=due.number).encode())
+    with pytest.raises(UserError):
+        app.undo()
+    assert states(app.outbox.messages(mailing)) == {"Abeille": "refused"}
+
+
+def _refused(app: Application, reply: str) -> int:
+    """Record a refused e-mail to a new member and return the message's id."""
+    with app.store.write("Category") as unit:
+        category_id = unit.add(Category(name="Entreprises")).id
+    party_id = app.members.add_member(AddMember(name="Abeille", email="a@asso.example", category_id=category_id))
+    mailing = queue_messages(app, build_email(party_id, "Abeille", "a@asso.example"))
+    due = app.outbox.claim_next_email(USER)
+    assert due is not None
+    app.outbox.record_outcome(due.number, MessageState.REFUSED, reply)
+    return app.outbox.messages(mailing)[0].id
+
+
+def _give_address(app: Application) -> int:
+    (row,) = app.overview.rows()
+    address = {"street": "1 rue du Port", "postcode": "79000", "city": "Niort"}
+    app.members.edit_member(EditMember(party_id=row.id, version=row.version, **address))
+    return row.id
+
+
+def test_a_refused_e_mail_goes_by_post_once_there_is_an_address(app: Application) -> None:
+    message_id, pages = _refused(app, "550 5.1.1 unknown"), BytesIO()
+    with pytest.raises(UserError, match="adresse postale"):
+        app.outbox.resend([message_id], by_post=True)
+    party_id = _give_address(app)
+    app.outbox.resend([message_id], by_post=True)
+    (mailing,) = app.outbox.mailings()
+    assert (mailing.emails, mailing.letters) == ({}, {MessageState.PRINTED: 1})
+    app.print_resent_letters(mailing.id, pages)
+    printed = PdfReader(pages).pages[0].extract_text()
+    assert all(phrase in printed for phrase in ("79000 NIORT", "Bonjour Abeille"))
+    app.outbox.mark_sent(mailing.id)
+    assert [row.state for row in app.outbox.party_messages(party_id)] == [MessageState.POSTED, MessageState.REFUSED]
+
+
+@pytest.mark.parametrize(("reply", "is_dead"), [("550 5.1.1 unknown", True), ("552 5.2.2 mailbox full", False)])
+def test_an_address_that_does_not_exist_is_not_used_again_unasked(app: Application, reply: str, is_dead: bool) -> None:
+    _refused(app, reply)
+    refused = app.outbox.bounced_addresses()
+    (reader,) = (
+        app.member_letters.build_letters([app.overview.rows()[0].id]).without_bounced_addresses(refused).addressees
+    )
+    assert (reader.exclusion_reason is not None, reader.may_be_included) == (is_dead, True)
+    (reader,) = app.member_letters.build_letters([_give_address(app)]).without_bounced_addresses(refused).addressees
+    assert (reader.exclusion_reason, reader.channel) == (None, Channel.PAPER if is_dead else Channel.EMAIL)
+
+
+@pytest.mark.parametrize("reply", ["451 temporarily unavailable", "553 5.1.8 Sender address rejected", "550 no relay"])
+def test_an_address_is_not_dead_for_what_passes_or_blames_the_sender(app: Application, reply: str) -> None:
+    _refused(app, reply)
+    assert not app.outbox.bounced_addresses()

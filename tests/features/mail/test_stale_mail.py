@@ -1,0 +1,321 @@
+"""What waits to leave is looked at again before it does: nobody is written what is no longer so."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from datetime import date, time, timedelta
+
+import keyring
+import pytest
+
+from secretariat.application import Application
+from secretariat.core import credentials
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import _
+from secretariat.db.change_feed import Changes
+from secretariat.features.charters.commands import WithdrawSignature
+from secretariat.features.dues.commands import CancelPayment
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.sender import MailSender
+from secretariat.features.mail.stale_mail import STALE_CHECKS
+from secretariat.features.mail.template_types_and_examples import TEMPLATES
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.members.commands import ChangeState, EditMember, SetHeadcount
+from secretariat.features.members.models import Headcount
+from secretariat.features.members.rules import Channel, State
+from secretariat.features.newsletter.text import NEWSLETTER
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
+from tests.helpers.services import charters, newsletter_sample, press
+from tests.helpers.services import newsletter as letter
+from tests.helpers.services.dues_letters_sample import create_debtors, pay
+from tests.helpers.services.events import TODAY, draft, edited
+from tests.helpers.services.mail_sample import account, add_association, states
+from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def post(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
+    with mail_server(SmtpBehaviour()) as running:
+        mail_account = account(running)
+        credentials.save_password(mail_account.keyring_key, PASSWORD)
+        app.accounts = lambda: (mail_account,)
+        yield running
+
+
+@pytest.mark.parametrize("amount", ["1200", "100"])
+def test_who_pays_before_a_reminder_leaves_is_not_reminded(
+    app: Application, post: MailServer, clock: FixedClock, amount: str
+) -> None:
+    members = create_debtors(app)
+    text = app.dues_letters.prepare_reminders()
+    chosen = {members[name]: (Channel.EMAIL,) for name in ("Horizon", "Awa", "Yann")}
+    mailing = app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+    pay(app, members["Horizon"], amount)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 2
+    assert sorted(post.readers) == ["awa@exemple.fr", "yann@exemple.fr"]
+    (kept,) = [row for row in app.outbox.messages(mailing) if row.party_id == members["Horizon"]]
+    assert (str(kept.state), kept.reply) == ("withdrawn", StaleReason.OWED)
+    if amount == "100":  # the rest is asked for anew, with the sum of today
+        late = {
+            addressee.party_id: addressee.exclusion_reason
+            for addressee in app.dues_letters.prepare_reminders().addressees
+        }
+        assert late[members["Horizon"]] is None
+
+
+def _convene(app: Application, sample: MeetingSample) -> int:
+    text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+    chosen = {sample.members[name]: (Channel.EMAIL,) for name in ("Abeille", "Doyenne")}
+    chosen[sample.members["Tramontane"]] = (Channel.PAPER,)
+    return app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+
+
+def test_nobody_is_convened_to_a_meeting_that_was_cancelled(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    sample = prepare(app)
+    mailing = _convene(app, sample)
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+    assert set(states(app.outbox.messages(mailing)).values()) == {"withdrawn"}
+    assert app.meetings.detail(sample.meeting_id).to_send_count == 0
+    app.undo()
+    assert app.meetings.detail(sample.meeting_id).to_send_count == 3
+    assert app.deliver().sent > 0
+    assert post.readers
+
+
+def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    sample = prepare(app)
+    mailing = _convene(app, sample)
+    detail = app.meetings.detail(sample.meeting_id)
+    later = build_assembly(
+        meeting_id=detail.id, version=detail.version, title=detail.title, held_on=HELD_ON + timedelta(days=7)
+    )
+    commits: list[Changes] = []
+    app.changes.subscribe(commits.append)
+    app.meetings.save_meeting(later)
+    assert _("The convocations that were printed or prepared as drafts do not say so: make them again.") in (
+        commits[-1].notices
+    )
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+    assert post.readers == []
+    assert sorted(states(app.outbox.messages(mailing)).values()) == ["printed", "withdrawn", "withdrawn"]
+
+
+def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_takes_place_again(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    sample = prepare(app)
+    _convene(app, sample)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 1  # they share an address
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    text = app.meetings.convocation_letters(sample.meeting_id)
+    assert sorted(addressee.name for addressee in text.addressees) == ["Abeille Data", "Doyenne"]
+    assert "Annulation" in text.build_letter(text.addressees[0], by_email=True).subject
+    mailing = app.queue_mailing(text, {sample.members["Abeille"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 1
+    assert states(app.outbox.messages(mailing)) == {"Abeille Data": "accepted"}
+    had = {
+        addressee.name: addressee.exclusion_reason
+        for addressee in app.meetings.convocation_letters(sample.meeting_id).addressees
+    }
+    assert [name for name, aside in had.items() if aside is None] == ["Doyenne"]
+    mailing = app.queue_mailing(text, {sample.members["Doyenne"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    with app.store.write("It takes place") as unit:
+        unit.get(Meeting, sample.meeting_id).state = MeetingState.CONVENED
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+    assert states(app.outbox.messages(mailing)) == {"Doyenne": "withdrawn"}
+
+
+def test_a_reminder_of_an_event_does_not_leave_with_the_day_of_before(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    add_association(app)
+    event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7)))
+    for name in ("Zoé", "Yves"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name, email=f"{name[0]}@ami.example"))
+    clock.instant += timedelta(minutes=1)
+
+    def remind(kind: str, rank: int) -> int:
+        text = app.event_letters.prepare_mailing(event_id, kind)
+        chosen = {text.addressees[rank].party_id: (Channel.EMAIL,)}
+        return app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+
+    mailing = remind("event_reminder", 0)
+    clock.instant += timedelta(seconds=10)
+    app.events.edit_event(edited(app, event_id, starts_on=TODAY + timedelta(days=8), ends_on=TODAY + timedelta(days=8)))
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+    (kept,) = app.outbox.messages(mailing)
+    assert kept.reply == StaleReason.EVENT
+    remind("event_change", 0)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 1
+    remind("event_reminder", 1)
+    clock.instant += timedelta(seconds=10)
+    app.events.cancel_event(event_id)
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+
+
+def test_no_convocation_leaves_after_the_day_of_the_meeting(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    _convene(app, prepare(app))
+    clock.instant += HELD_ON - date(2027, 6, 1) + timedelta(days=2)
+    assert app.deliver().sent == 0
+    assert post.readers == []
+
+
+def test_an_address_that_is_corrected_before_an_e_mail_leaves_is_the_one_it_goes_to(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    awa = create_debtors(app)["Awa"]
+    app.queue_mailing(app.dues_letters.prepare_reminders(), {awa: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    member = app.members.member(awa)
+    app.members.edit_member(EditMember(party_id=awa, version=member.version, email="awa@nouveau.fr"))
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 1
+    assert post.readers == ["awa@nouveau.fr"]
+
+
+def test_who_was_reminded_is_no_longer_to_be_reminded_today(
+    app: Application, post: MailServer, clock: FixedClock
+) -> None:
+    members = create_debtors(app)
+    chosen = {members["Awa"]: (Channel.EMAIL,)}
+    before = {row.id for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)}
+    app.queue_mailing(app.dues_letters.prepare_reminders(), chosen, enclosures=(), sender=USER, held_s=0)
+    assert app.deliver().sent == 1
+    detail = app.dues.debts_detail()
+    assert before ^ {row.id for row in detail.list_debtors_to_remind(is_notice=False)} == {members["Awa"]}
+    assert [row.next_on for row in detail.rows if row.id == members["Awa"]] == [app.today + timedelta(days=30)]
+
+
+@pytest.mark.parametrize("bounces", [True, False])
+def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, post: MailServer, bounces: bool) -> None:
+    member = create_debtors(app)["Horizon"]
+    pay(app, member, "100")
+    payment, version = max((row.id, row.version) for row in app.dues.payments())
+    text = app.dues_letters.prepare_receipts([payment])
+    app.queue_mailing(text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
+    pay(app, member, "50")
+    if bounces:
+        app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
+    assert app.deliver().sent == (0 if bounces else 1)
+
+
+def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, post: MailServer) -> None:
+    newsletter_sample.add_newsletter_readers(app)
+    letter.tender(app)
+    text = app.newsletter.letters()
+    chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
+    app.queue_mailing(text, chosen, enclosures=(), sender=USER, held_s=0)
+    app.newsletter.process_unsubscribe_reply(
+        f"From: claire@abeille.example\nSubject: {_('No more letters')}\n".encode()
+    )
+    assert app.deliver().sent == len(chosen) - 1
+    assert "claire@abeille.example" not in post.readers
+
+
+def test_every_kind_of_letter_says_what_holds_it_back() -> None:
+    assert STALE_CHECKS.keys() == {
+        COPY_MAILING_KIND,
+        *(template_type.name for template_type in (*TEMPLATES, NEWSLETTER)),
+    }
+
+
+def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]) -> list[str]:
+    """Why each e-mail of a text stayed here after something happened; nothing for those that left, which come first."""
+    chosen = {
+        addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.channel is Channel.EMAIL
+    }
+    mailing = app.queue_mailing(text, chosen, enclosures=(), sender=USER, held_s=0)
+    meanwhile()
+    app.deliver()
+    return sorted("" if row.sent_on else row.reply or "waits" for row in app.outbox.messages(mailing))
+
+
+@pytest.mark.usefixtures("post")
+def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
+    first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
+    charter, ask = charters.write(app), app.charter_documents.build_requests
+    assert held(app, ask(charter), lambda: charters.write(app, charter)) == [StaleReason.TEXT] * 2
+    assert held(app, ask(charter), lambda: charters.sign(app, charter, first)) == ["", StaleReason.ANSWERED]
+
+
+@pytest.mark.usefixtures("post")
+def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> None:
+    first, charter = (
+        newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN],
+        charters.write(app, is_open=True),
+    )
+    charters.sign(app, charter, first)
+    gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
+    back = WithdrawSignature(id=gone, withdrawn_on=app.today)
+    text = app.charter_documents.build_certificates(charter)
+    assert held(app, text, lambda: app.charters.withdraw(back)) == ["", "", StaleReason.SIGNATURE]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("changes", [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}])
+def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, changes: dict[str, bool]) -> None:
+    newsletter_sample.add_newsletter_readers(app)
+    first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
+    release_id, letters = press.release(app), app.press_documents.build_letters
+    embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
+    assert (
+        held(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo)) == [StaleReason.TEXT] * 2
+    )
+    assert held(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes)) == [
+        "",
+        StaleReason.RELEASE,
+    ]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("kind", ["welcome", "membership_certificate"])
+def test_who_has_left_since_is_not_told_that_he_is_a_member(app: Application, kind: str) -> None:
+    ids = newsletter_sample.add_newsletter_readers(app)
+    leaves = ChangeState(party_id=ids[newsletter_sample.WOMAN], state=State.RESIGNED, since=app.today)
+    text = app.member_letters.build_letters([ids[newsletter_sample.WOMAN], ids[newsletter_sample.MAN]], kind)
+    assert held(app, text, lambda: app.members.change_state(leaves)) == ["", StaleReason.LEFT]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("kind", ["registration", "event_reminder"])
+def test_who_gave_his_place_up_is_not_told_to_come(app: Application, kind: str) -> None:
+    add_association(app)
+    event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7)))
+    for name in ("Zoé", "Yves"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name, email=f"{name[0]}@ami.example"))
+    text = app.event_letters.prepare_mailing(event_id, kind)
+    assert held(app, text, lambda: app.events.cancel_registration(1)) == ["", StaleReason.PLACE]
+
+
+@pytest.mark.usefixtures("post")
+def test_who_has_given_his_headcount_since_is_not_asked_for_it(app: Application) -> None:
+    given = SetHeadcount(party_id=create_debtors(app)["Horizon"], count=12, counted_on=app.today)
+    with app.store.write("Sample") as unit:
+        for headcount in unit.session.query(Headcount).all():
+            headcount.counted_on = date(2026, 1, 1)
+    result = held(app, app.dues_letters.prepare_headcount_requests(), lambda: app.members.set_headcount(given))
+    assert list(filter(None, result)) == [StaleReason.ANSWERED]

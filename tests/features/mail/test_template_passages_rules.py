@@ -1,0 +1,140 @@
+"""PAPERS-03: a letter is edited as it reads, and its text comes back sign for sign."""
+
+from __future__ import annotations
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as some
+
+from secretariat.features.association.default_letter_texts import (
+    load_default_subject,
+    load_default_template,
+    load_stock_paragraphs,
+)
+from secretariat.features.mail.template_types_and_examples import TEMPLATES, build_example_fields
+from secretariat.features.mail.text.template_engine import (
+    CompiledTemplate,
+    TemplateType,
+    check_template,
+    find_merge_field,
+    parse_placeholder,
+)
+from secretariat.features.mail.text.template_parser import (
+    TemplateConditionalNode,
+    TemplateNode,
+    TemplateRawNode,
+    describe_condition,
+    parse_paragraphs,
+    parse_template,
+    unparse_template,
+)
+from tests.helpers.rules.template_passages import TEXTS
+
+kinds = pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
+_PIECES = [
+    "a ",
+    "**b** ",
+    "\n\n",
+    "\n",
+    "{{ day }}",
+    "{% if place %}",
+    "{% elif e %}",
+    "{% else %}",
+    "{% endif %}",
+    "{# c #}",
+    "{% set x = 1 %}",
+    "[encadré]",
+    "{#éteint d#}",
+    "é’ ",
+]
+
+
+@given(some.lists(some.sampled_from(_PIECES), max_size=14).map("".join))
+def test_any_text_comes_back_as_it_was(text: str) -> None:
+    assert unparse_template(parse_template(text)) == text
+    assert "".join(paragraph.to_source() for paragraph in parse_paragraphs(text)) == text
+
+
+def _walk(kind: TemplateType, nodes: tuple[TemplateNode, ...]) -> None:
+    for node in nodes:
+        assert not isinstance(node, TemplateRawNode), node
+        if isinstance(node, TemplateConditionalNode):
+            for case in node.cases:
+                assert not case.condition or describe_condition(case.condition), case.condition
+                _walk(kind, case.body)
+        elif hasattr(node, "name"):
+            assert kind.fields[node.name].label, node.name
+
+
+@kinds
+def test_the_delivered_letters_have_no_passage_without_a_name(kind: TemplateType) -> None:
+    """Every condition has its French sentence, every field its tile: no code is ever shown."""
+    _walk(kind, parse_template(load_default_subject(kind.name)))
+    for paragraph in parse_paragraphs(TEXTS[kind.name]):
+        _walk(kind, paragraph.nodes)
+
+
+def test_a_field_and_a_place_mean_the_same_in_every_letter() -> None:
+    for kind in TEMPLATES:
+        for name, field in kind.fields.items():
+            assert find_merge_field(name) == field, name
+        for placeholder in kind.placeholders:
+            assert parse_placeholder(placeholder.mark) == placeholder
+
+
+@kinds
+def test_every_letter_is_delivered_as_it_may_be_recorded(kind: TemplateType) -> None:
+    check_template(kind, TEXTS[kind.name], build_example_fields(kind), load_default_subject(kind.name))
+
+
+@kinds
+def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: TemplateType) -> None:
+    text, values = TEXTS[kind.name], build_example_fields(kind)
+
+    def printed(template_text: str) -> list[str]:
+        return [
+            piece
+            for _placeholder, below in CompiledTemplate(kind, template_text).render_sections(values)
+            for piece in below
+        ]
+
+    whole = printed(text)
+    held = parse_paragraphs(text)
+    for rank, paragraph in enumerate(held):
+        if paragraph.placeholder:
+            continue
+        assert paragraph.may_be_off
+        off = (
+            f"{''.join(passage.to_source() for passage in held[:rank])}"
+            f"{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}"
+        )
+        off += "".join(passage.to_source() for passage in held[rank + 1 :])
+        assert len(whole) - len(printed(off)) in (0, 1)
+        again = parse_paragraphs(off)
+        assert [passage.is_off for passage in again] == [at == rank for at in range(len(held))]
+        assert "".join(unparse_template(passage.nodes) + passage.gap for passage in again) == text
+
+
+def test_a_condition_is_said_in_a_sentence() -> None:
+    assert describe_condition("has_quorum") == "les statuts fixent un quorum"
+    assert describe_condition("not is_first and second_without_quorum") == (
+        "c’est la seconde convocation et que la seconde assemblée se tient sans quorum"
+    )
+    assert describe_condition("votes > 3") == ""
+    assert describe_condition("is broken (") == ""
+
+
+@kinds
+def test_every_ready_paragraph_can_be_added_to_its_letter(kind: TemplateType) -> None:
+    for title, text in load_stock_paragraphs(kind.name).items():
+        assert len(parse_paragraphs(text)) == 1, title
+        check_template(
+            kind, f"{TEXTS[kind.name]}\n\n{text}\n", build_example_fields(kind), load_default_subject(kind.name)
+        )
+        _walk(kind, parse_template(text))
+
+
+def test_ready_paragraphs_are_for_letters_that_exist() -> None:
+    heads = [block.strip().splitlines()[0] for block in load_default_template("paragraphs").split("\n\n")]
+    assert len(heads) > 10
+    assert {name for head in heads for name in head.partition(" : ")[2].split()} <= {*TEXTS}

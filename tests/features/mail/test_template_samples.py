@@ -1,0 +1,25 @@
+"""What is shown beside a model while nobody could get its letter."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.mail.template_samples import build_template_sample
+from secretariat.features.mail.template_types_and_examples import TEMPLATES
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.mail_sample import add_association
+
+pytestmark = pytest.mark.both_databases
+
+
+def test_an_association_without_members_sees_each_letter_on_its_own_paper(app: Application) -> None:
+    add_association(app)
+    for kind in TEMPLATES:
+        text, pages = build_template_sample(app, kind.name), BytesIO()
+        assert (text.kind, bool(text.remark)) == (kind.name, True)
+        text.write_pages(pages, text.addressees, ())
+        assert "Caillou" in extract_pdf_text(pages.getvalue())
+        assert app.association.detail().name in extract_pdf_text(pages.getvalue())

@@ -1,0 +1,525 @@
+"""The desk « Écrire » in the hands of a person: who gets the text, which way, and what each will read."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, time, timedelta
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
+from pytestqt.qtbot import QtBot
+
+from secretariat.core.routes import ComposerRoute, MembersRoute, WriteToMembersRoute, WriteToParticipantsRoute
+from secretariat.features.association.commands import SaveSignatory, SetTemplate
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.features.mail.ui import eml_drafts_folder_picker
+from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.composer import sending as composer_sending
+from secretariat.features.mail.ui.composer.email_preview import EmailPreview
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.recipient_selection import EMAIL_AND_PAPER
+from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
+from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.features.members.commands import AddContact, NewContact
+from secretariat.features.members.models import Contact
+from secretariat.features.members.rules import Channel
+from secretariat.pdf.letter_content import Letter, LetterParagraphs
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.correspondence_sample import load_sample_correspondence
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.fixture
+def composer(opened: MainWindow, hands: SimulatedUser) -> MailComposerPage:
+    """Open the composer from the members page on a correspondence to all members."""
+    opened.go_to(MembersRoute())
+    hands.wait()
+    opened.show_tab("writing")
+    page = opened.current_page()
+    assert isinstance(page, MailComposerPage)
+    page.start_composing(ComposerRoute(), load_sample_correspondence)
+    hands.wait(200)
+    return page
+
+
+def names(page: MailComposerPage) -> list[str]:
+    return [recipient.addressee.name for recipient in page.recipients.selected()]
+
+
+def test_down_reads_the_message_of_the_next_one(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    hands.press("Down")
+    hands.wait(200)
+    second = composer.list.table.current_row()
+    assert composer.message.name.whole_text() == second.addressee.name
+    assert composer.message.position_label.text().startswith("2 sur ")
+
+
+def test_alt_and_an_arrow_read_the_next_one_from_anywhere(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    hands.click(composer.message.mail.text)
+    hands.press("Alt+Right", "Alt+Right", "Alt+Left")
+    assert composer.message.position_label.text().startswith("2 sur ")
+
+
+def test_space_leaves_somebody_out_and_one_click_puts_him_back(
+    composer: MailComposerPage, hands: SimulatedUser
+) -> None:
+    first, count = names(composer)[0], len(names(composer))
+    hands.press("Space")
+    assert first not in names(composer)
+    assert f"{count - 1}" in composer.list.chips.chip("all").text()
+    assert composer.list.table.current_row().addressee.name == first  # he stays where he was
+    hands.press("Space")
+    assert names(composer)[0] == first
+
+
+def test_enter_goes_through_the_ways_that_lead_to_somebody(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    reader = composer.list.table.current_row()
+    channels = []
+    for _way in range(5):
+        hands.press("Return")
+        channels.append(composer.recipients.get_channels(reader))
+    assert channels == [(Channel.PAPER,), EMAIL_AND_PAPER, (Channel.REGISTERED,), (Channel.HAND,), (Channel.EMAIL,)]
+
+
+def test_nobody_ticked_reaches_nobody(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    hands.press("Ctrl+A")
+    assert not names(composer)
+    assert not composer.foot.send.isEnabled()
+    assert composer.message.empty_state.isVisible()
+
+
+def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    assert composer.validation is not None
+    composer.message.versions.chosen.emit("Sans voix")
+    hands.wait(200)
+    reader = composer.list.table.current_row()
+    assert composer.validation.versions[reader.id] == "Sans voix"
+
+
+def test_who_would_read_a_gap_is_left_out_and_named(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    gaps = [excluded for excluded in composer.recipients.exclusions() if excluded.reason[0] == "Il manque le prénom"]
+    assert gaps
+    assert all(excluded.recipient.addressee.name not in names(composer) for excluded in gaps)
+
+
+def test_who_was_set_aside_can_be_included_where_he_may(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    handed = next(excluded for excluded in composer.recipients.exclusions() if "main propre" in excluded.reason[0])
+    composer.list.excluded_panel.remedy_requested.emit(handed)
+    hands.wait()
+    assert handed.recipient.addressee.name in names(composer)
+
+
+def test_what_was_changed_is_still_there_after_going_back(
+    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+) -> None:
+    first = names(composer)[0]
+    hands.press("Space", "Esc")
+    assert opened.header.isVisible()
+    opened.show_tab("writing")
+    composer.start_composing(ComposerRoute(), load_sample_correspondence)
+    hands.wait(200)
+    assert first not in names(composer)
+
+
+def test_what_is_attached_is_looked_at_in_the_place_of_the_message(
+    composer: MailComposerPage, hands: SimulatedUser
+) -> None:
+    tile = composer.message.mail.attachment_tiles()[0]
+    hands.click(tile)
+    hands.wait(200)
+    assert composer.message.pages.page_count == 2
+    hands.press("Esc")
+    assert composer.message.mail.isVisible()
+
+
+def test_a_letter_is_seen_as_its_page(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    hands.press("Return")
+    hands.wait(200)
+    assert composer.message.pages.isVisible()
+
+
+def test_on_a_small_window_the_options_lie_behind_a_button(
+    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.resize(911, 512)
+    hands.wait(200)
+    assert not composer.options.isVisible()
+    hands.click(composer.message.options)
+    assert composer.options.isVisible()
+    hands.press("Esc")
+    assert not composer.options.isVisible()
+
+
+def write_to(opened: MainWindow, hands: SimulatedUser, count: int) -> MailComposerPage:
+    """Tick the first members of the list, then « Écrire »."""
+    opened.settings.ui["sender"] = "drafts"
+    opened.go_to(MembersRoute())
+    hands.wait()
+    page = opened.current_page()
+    assert isinstance(page, MembersPage)
+    page.actions_.write_to(page.view.shown_rows()[:count])
+    hands.wait(200)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    return composer
+
+
+def test_a_letter_is_written_to_members_and_can_be_held_back(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
+    composer = write_to(opened, hands, 3)
+    assert len(names(composer)) == 3
+    assert not composer.foot.send.isEnabled()  # nothing is written yet
+    composer.editing.open()
+    hands.wait(200)
+    hands.type("Bonjour. ")
+    before = opened.context.opened.outbox.mailings()
+    hands.press_twice("Ctrl+Return")
+    app = opened.context.opened
+    assert app.outbox.mailings() == before, "a key struck twice keeps the text and sends nothing"
+    assert "Bonjour" not in app.association.template("letter")  # it was for this once
+    hands.press("Ctrl+Return")
+    hands.wait(300)
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, PrintPreview) and widget.isVisible():
+            widget.reject()
+    hands.wait()
+    assert isinstance(opened.current_page(), MembersPage)
+    rows = app.outbox.messages(app.outbox.mailings()[0].id)
+    assert len(rows) == 3
+    assert len(list(tmp_path.glob("*.eml"))) == sum(row.channel is Channel.EMAIL for row in rows)
+    hands.press("Ctrl+Z")
+    hands.wait(300)
+    assert opened.current_page() is composer
+    assert len(names(composer)) == 3
+    assert not app.outbox.mailings()
+    assert "Bonjour" in composer.message.mail.text.toPlainText()
+
+
+def test_the_message_beside_stays_at_what_is_being_changed(hands: SimulatedUser, qtbot: QtBot) -> None:
+    """It went back to its top at every letter, so that the new sentence was never the one shown."""
+    view = EmailPreview()
+    qtbot.addWidget(view)
+    view.resize(420, 300)
+    view.show()
+    reader, lines = Addressee(party_id=1, name="Alizé", email="a@alize.fr"), tuple(map(str, range(60)))
+    view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), reader)
+    hands.wait()
+    assert view.verticalScrollBar().value() == 0
+    view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=(*lines, "Fin")),)), reader)
+    assert view.verticalScrollBar().value() > 0
+    view.show_letter(
+        Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), replace(reader, email="b@b.fr")
+    )
+    assert view.verticalScrollBar().value() == 0
+
+
+def test_a_filter_reads_the_first_whom_it_leaves_and_ends_with_its_list(
+    composer: MailComposerPage, hands: SimulatedUser
+) -> None:
+    """« Personne n’est choisi » stood beside 31 ticked people, and the next list was empty."""
+    hands.press("Return")
+    by_email = next(
+        recipient for recipient in composer.recipients.selected() if not composer.recipients.gets_letter(recipient)
+    )
+    composer.list.select_recipient(by_email.id)
+    hands.click(composer.list.chips.chip("paper"))
+    hands.wait(200)
+    assert composer.recipients.gets_letter(composer.list.table.current_row())
+    assert not composer.message.empty_state.isVisible()
+    composer.start_composing(ComposerRoute(), load_sample_correspondence)
+    hands.wait(200)
+    assert composer.list.chips.current() == "all"
+    assert len(composer.list.table.shown_rows()) >= len(names(composer))
+
+
+def test_a_proof_shows_the_letters_that_are_printed(
+    composer: MailComposerPage, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With 31 letters chosen it showed 393 pages, those of the e-mails among them."""
+    titles: list[str] = []
+    monkeypatch.setattr(composer_sending, "preview_print", lambda *_args, title, **_others: titles.append(title))
+    hands.press("Return")
+    count = composer.count_messages()[1]
+    assert 0 < count < len(names(composer))
+    composer.sending.preview_proof()
+    assert str(count) in titles[0].split("\u00a0")[0].split()
+
+
+def test_on_a_small_window_a_second_reader_can_be_added(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.resize(911, 512)
+    assert write_to(opened, hands, 2).list.add.isVisible()
+
+
+def test_to_one_member_there_is_no_list(opened: MainWindow, hands: SimulatedUser) -> None:
+    composer = write_to(opened, hands, 1)
+    assert not composer.list.isVisible()
+    assert composer.header.title.whole_text().startswith("Écrire à ")
+    assert composer.options.channels.isVisible()
+
+
+def test_who_is_added_by_name_is_read_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
+    composer = write_to(opened, hands, 2)
+    app = opened.context.app
+    assert app is not None
+    other = app.overview.rows()[9]
+    hands.click(composer.list.add)
+    hands.type(other.number)
+    hands.press("Return")
+    hands.wait(300)
+    assert other.name in names(composer)
+    assert composer.message.name.whole_text() == other.name
+
+
+def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWindow, hands: SimulatedUser) -> None:
+    """The editor went on with the readers from before: he was ticked, and got nothing."""
+    composer = write_to(opened, hands, 2)
+    app = opened.context.app
+    assert app is not None
+    other = app.overview.rows()[9]
+    composer.list.added.emit(other.id, "")
+    composer.editing.open()
+    hands.wait(200)
+    hands.type("Bonjour. ")
+    composer.reload()  # and an answer that comes while one types
+    hands.wait(600)
+    assert "Bonjour" in composer.message.mail.text.toPlainText()
+    hands.press("Ctrl+Return")
+    hands.wait(200)
+    assert composer.correspondence is not None
+    assert {recipient.party_id for recipient in composer.correspondence.addressees} == set(composer.recipients.all)
+    assert other.name in names(composer)
+    assert "Bonjour" in composer.correspondence.body
+    assert composer.foot.send.isEnabled()
+
+
+def test_a_free_letter_is_kept_as_a_model_by_its_subject(opened: MainWindow, hands: SimulatedUser) -> None:
+    composer = write_to(opened, hands, 2)
+    composer.editing.open()
+    hands.wait(200)
+    editor = composer.editing.editor
+    assert not editor.original.isEnabled()
+    hands.type("Nos bureaux déménagent. ")
+    editor.save_template_box.setChecked(True)
+    hands.press("Ctrl+Return")
+    assert editor.fault.isVisible()  # it has no name yet
+    assert not composer.message.fault.isVisible()
+    hands.type("Notre nouvelle adresse")
+    hands.press("Ctrl+Return")
+    hands.wait(300)
+    assert not composer.editing.is_open
+    app = opened.context.app
+    assert app is not None
+    (kind,) = list_custom_templates(app.association.customised_template_names())
+    assert kind.label == "Notre nouvelle adresse"
+    text = app.member_letters.build_letters([app.overview.rows()[0].id], kind.name)
+    assert "Nos bureaux déménagent" in text.body
+    assert kind in text.kinds
+
+
+def test_a_new_model_takes_the_place_of_no_other(opened: MainWindow, hands: SimulatedUser) -> None:
+    app, composer = opened.context.opened, write_to(opened, hands, 2)
+    theirs = SetTemplate(name=f"{CUSTOM_TEMPLATE_PREFIX}Vœux", subject="Vœux", body="Le texte d’une collègue.")
+    app.association.set_template(theirs)
+    composer.editing.open()
+    hands.wait(200)
+    editor = composer.editing.editor
+    editor.replace_texts("Vœux", "Bonne année.")
+    hands.wait(600)
+    hands.click(editor.save_template_box)
+    hands.press("Ctrl+Return")
+    assert composer.editing.is_open
+    assert editor.fault.isVisible()
+    assert app.association.template(theirs.name) == theirs.body
+
+
+def test_nothing_leaves_before_every_text_was_read(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    assert composer.foot.send.isEnabled()
+    composer.reload()
+    assert not composer.foot.send.isEnabled()
+    hands.wait(200)
+    assert composer.foot.send.isEnabled()
+
+
+def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
+    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = opened.context.app
+    assert app is not None
+    assert composer.correspondence is not None
+    lost = composer.recipients.selected()[0]
+    composer.correspondence = replace(
+        composer.correspondence,
+        addressees=tuple(recipient for recipient in composer.correspondence.addressees if recipient != lost.addressee),
+    )
+    texts: list[str] = []
+    opened.context.notices.posted.connect(lambda notice: texts.append(notice.text))
+    hands.press("Ctrl+Return")
+    hands.wait(200)
+    assert any(lost.addressee.name in text for text in texts)
+    assert not app.outbox.mailings()
+
+
+def test_the_first_sending_asks_for_an_address_and_then_goes_on(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(eml_drafts_folder_picker, "documents_folder", lambda: tmp_path)
+    composer = write_to(opened, hands, 2)
+    opened.settings.ui.pop("sender")
+    composer.start_composing(ComposerRoute(), load_sample_correspondence)
+    hands.wait(200)
+    hands.press("Ctrl+Return")
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, MailAccountDialog) and widget.isVisible()
+    )
+    dialog.mode.choose("drafts")
+    hands.click(dialog.drafts_button)
+    hands.wait(300)
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, PrintPreview) and widget.isVisible():
+            widget.reject()
+    app = opened.context.app
+    assert app is not None
+    assert app.outbox.mailings()
+    assert list((tmp_path / "Secrétariat" / "Brouillons").glob("*.eml")), "the folder is not asked for again"
+    hands.wait(200)
+
+
+def test_an_event_that_is_cancelled_while_one_writes_is_not_recalled(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.app
+    assert app is not None
+    on = opened.context.today() + timedelta(days=3)
+    event_id = app.events.create_event(
+        CreateEvent(title="Atelier", starts_on=on, starts=time(8, 30), ends_on=on, ends=time(10), place="Salle")
+    )
+    app.events.register(RegisterParticipant(event_id=event_id, name="Paul Invité", email="paul@example.org"))
+    opened.go_to(WriteToParticipantsRoute(event_id))
+    hands.wait(200)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert composer.options.kinds.value() == "event_reminder"
+    app.events.cancel_event(event_id)
+    hands.wait(300)
+    assert composer.options.kinds.value() == "event_change"
+    assert composer.options.kinds.count() == 1
+
+
+def test_what_goes_along_is_named_anew_for_another_text(composer: MailComposerPage) -> None:
+    for name in ("Appel de cotisation", "Relance"):
+        composer.options.show_enclosures([Enclosure(key="letter", label=name)], ["letter"])
+        assert composer.options._boxes["letter"].text() == name
+
+
+def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    """PAPERS-10: the page takes the width that there is, and is not fitted into the height of the window."""
+    hands.press("Return")  # on paper
+    hands.wait(600)
+    pages = composer.message.pages
+    assert pages.isVisible()
+    assert pages._canvas.display_size.width() >= min(794, pages.width() - 60) > 500
+
+
+def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(ComposerRoute())
+    hands.wait(200)
+    composer, rows = opened.current_page(), opened.context.opened.overview.rows()
+    assert isinstance(composer, MailComposerPage)
+    active = [row for row in rows if row.state == "active"]
+    for row in active[3:6]:
+        hands.type(row.number)
+        hands.press("Return")
+    assert names(composer) == [row.name for row in active[3:6]]
+    opened.go_to(ComposerRoute())
+    hands.wait(200)
+    hands.click(
+        next(button for button in composer.message.empty_state.findChildren(QPushButton) if "actifs" in button.text())
+    )
+    assert set(composer.recipients.all) == {row.id for row in active}
+
+
+def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWindow, hands: SimulatedUser) -> None:
+    app, composer = opened.context.opened, write_to(opened, hands, 2)
+    composer.editing.open()
+    hands.wait(200)
+    editor = composer.editing.editor
+    hands.type("Le mien. ")
+    assert not editor.conflict_strip.isVisible()
+    app.association.set_template(SetTemplate(name="letter", body="Le texte d’une collègue."))
+    hands.wait(600)
+    assert editor.conflict_strip.text.text().startswith("Camille Morel l’a changé à ")
+    assert "Le mien" in editor.texts()[1]
+    hands.click(editor.conflict_strip.see)
+    assert (editor.texts()[1].strip(), editor.conflict_strip.isVisible()) == ("Le texte d’une collègue.", False)
+    hands.press("Ctrl+Z")
+    assert "Le mien" in editor.texts()[1]
+
+
+def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_does_its_copy(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    composer, app = write_to(opened, hands, 2), opened.context.opened
+    firm = app.overview.rows()[9]
+    contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
+    app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
+    hands.wait(200)
+    composer.list.added.emit(firm.id, "")
+    hands.wait(200)
+    usual = composer.recipients.all[firm.id].addressee.person
+    hands.click(composer.list.add)
+    hands.type("wyzynski")
+    hands.press("Return")
+    hands.wait(200)
+    assert opened.overlay.notice.text.text().endswith(f"Zoé Wyzynski remplace {usual}.")
+    assert composer.correspondence is not None
+    (reader,) = [recipient for recipient in composer.correspondence.addressees if recipient.party_id == firm.id]
+    assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
+    assert "WYZYNSKI" in " ".join(reader.address_lines)
+    mailing = app.queue_mailing(
+        composer.correspondence, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"
+    )
+    copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
+    assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"]
+    with app.store.write("She leaves") as unit:
+        unit.get(Contact, reader.contact_id or 0).until = date(2000, 1, 1)
+    copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
+    assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"], "it is for no colleague"
+
+
+def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
+    for is_chosen in (False, True):
+        composer = write_to(opened, hands, 2)
+        if not is_chosen:
+            composer.options.signer_chosen.emit("Olivier Lucas")
+            hands.wait(200)
+        assert composer.correspondence is not None
+        letter = composer.correspondence.build_letter(composer.correspondence.addressees[0], by_email=False)
+        assert [signatory.name for signatory in letter.signatories] == ["Olivier Lucas"]
+        assert composer.options.signers.value() == "Olivier Lucas"
+        hands.press("Esc")
+
+
+def test_whose_letter_has_more_pages_is_named(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    readers = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
+    three = [recipient for recipient in readers if recipient.address_lines and not recipient.exclusion_reason][:3]
+    long = "{% if member == " + repr(three[1].name) + " %}" + "Un mot de plus. " * 300 + "{% endif %}"
+    app.association.set_template(SetTemplate(name="letter", body=f"Bonjour.\n\n{long}", subject="Un mot"))
+    opened.go_to(WriteToMembersRoute(tuple(recipient.party_id for recipient in three)))
+    hands.wait(300)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    for reader in composer.recipients.selected():
+        composer.list.table.channels_chosen.emit(reader, (Channel.PAPER,))
+    hands.wait(400)
+    texts = [label.text() for label in composer.options.pages_check.findChildren(QLabel) if label.isVisible()]
+    assert texts[-2:] == ["Des lettres ont plus de pages", three[1].name]

@@ -1,0 +1,38 @@
+"""Files that somebody joins to a text are looked at before they go to everybody."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from pypdf import PdfWriter
+
+from secretariat.core.errors import UserError
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
+from secretariat.features.mail.ui.composer.preview_rendering import read_mail_attachment
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        (b"", "est vide"),
+        (b"%PDF-1.7 the rest is missing", "ne s’ouvre pas"),
+        (bytes(MAX_ATTACHMENT_SIZE + 1), "dépasse 25"),
+    ],
+)
+def test_a_file_that_nobody_could_open_is_not_joined(tmp_path: Path, content: bytes, message: str) -> None:
+    file = tmp_path / "Comptes.pdf"
+    file.write_bytes(content)
+    with pytest.raises(UserError) as refused:
+        read_mail_attachment(file)
+    assert message in str(refused.value)
+    assert "Comptes.pdf" in str(refused.value)
+
+
+def test_a_whole_file_is_joined_as_it_is(tmp_path: Path) -> None:
+    file = tmp_path / "Comptes.pdf"
+    pages = PdfWriter()
+    pages.add_blank_page(595, 842)
+    pages.write(file)
+    joined = read_mail_attachment(file)
+    assert (joined.name, joined.media_type, joined.content) == (file.name, "application/pdf", file.read_bytes())

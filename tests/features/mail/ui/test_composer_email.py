@@ -1,0 +1,24 @@
+"""An e-mail as the desk shows it."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QCoreApplication
+from pytestqt.qtbot import QtBot
+
+from secretariat.features.mail.ui.composer.edit_mode import PREVIEW_WIDTH
+from secretariat.features.mail.ui.composer.email_preview import EmailPreview
+from secretariat.features.mail.ui.composer.preview_rendering import AttachmentPreview
+
+
+def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:
+    """It does beside the text that one changes, too."""
+    view = EmailPreview()
+    qtbot.addWidget(view)
+    view.resize(PREVIEW_WIDTH, 600)
+    view.show()
+    name = "Convocation à l’assemblée générale extraordinaire et pouvoir de l’année"
+    view.show_files([AttachmentPreview(label=name, is_personal=True, name=f"{name}.pdf", pages=b"", page_count=2)])
+    QCoreApplication.processEvents()
+    assert view.horizontalScrollBar().maximum() == 0
+    (tile,) = view.attachment_tiles()
+    assert 200 < tile.width() < PREVIEW_WIDTH

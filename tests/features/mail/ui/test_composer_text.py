@@ -1,0 +1,29 @@
+"""How long a mailing takes, in the words of the desk."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+import pytest
+
+from secretariat.features.mail.ui.composer.footer_text import build_send_summary, format_sending_duration
+
+FRIDAY = datetime(2027, 6, 4, 9, 0)
+
+
+@pytest.mark.parametrize(
+    ("emails", "most", "hours", "expected"),
+    [
+        (1, 0, 1, "1\u00a0min"),
+        (152, 200, 1, "3\u00a0min"),
+        (500, 200, 1, "2\u00a0h"),
+        (5_000, 200, 1, "fini samedi"),
+        (1_200, 500, 24, "fini dimanche"),
+    ],
+)
+def test_the_duration_follows_what_the_host_takes(emails: int, most: int, hours: int, expected: str) -> None:
+    assert format_sending_duration(emails, FRIDAY, max_emails=most, hours=hours) == expected
+
+
+def test_the_pages_are_those_of_all_letters() -> None:
+    assert build_send_summary(0, 31, duration_text="", pages=65)[0].text == "31\u00a0lettres, 65\u00a0pages"

@@ -1,0 +1,31 @@
+"""The choice among the versions of a text, at the desk."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QComboBox
+
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.screens import show
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+
+@pytest.mark.leaves_home
+def test_the_versions_are_read_whole_at_any_width(opened: MainWindow, hands: SimulatedUser) -> None:
+    composer: Any = show(opened, "desk")
+    hands.wait(1500)
+    versions = composer.message.versions
+    for width in (911, 1100, 1280, 1366):
+        opened.resize(width, 600)
+        for names in (
+            ("Votants", "Sans voix"),
+            ("Première relance", "Deuxième relance", "Dernière relance"),
+            ("Première relance, sans paiement", "Deuxième relance, paiement partiel"),
+        ):
+            versions.show_variants(dict.fromkeys(names, 12), "")
+            hands.wait()
+            assert versions.isVisible()
+            assert versions.findChild(QComboBox).currentText() in [f"12 · {name}" for name in names]
+            assert versions.width() >= versions.sizeHint().width(), (width, names)

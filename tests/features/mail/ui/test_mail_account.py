@@ -1,0 +1,260 @@
+"""The sheet of the sending account, against a real server; and the window's postman, who sends by it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
+
+from secretariat.core import credentials
+from secretariat.features.mail.accounts import Encryption, MailProvider, load_mail_accounts, save_mail_account
+from secretariat.features.mail.sender import MailSender
+from secretariat.features.mail.ui import account_dialog as account_module
+from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.net import imap_mailbox_reader
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.bounce_samples import POSTFIX, build_raw_report
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
+from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
+from tests.helpers.services.mail_sample import account, states
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.mail_page import EMAIL, MailPageDriver, write_to
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import until
+
+pytestmark = pytest.mark.leaves_home
+Serve = Callable[..., MailServer]
+
+
+@pytest.fixture(autouse=True)
+def _workstation(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
+
+
+@pytest.fixture
+def serve(monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
+    """Yield a function that starts a fake SMTP server, detected as the provider of any address."""
+    with ExitStack() as running:
+
+        def start(*, name: str = "OVHcloud", **behaviour: Any) -> MailServer:
+            server = running.enter_context(mail_server(SmtpBehaviour(**behaviour)))
+            host = MailProvider(name=name, server="localhost", port=server.port, encryption=Encryption.TLS)
+            monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: host)
+            return server
+
+        yield start
+
+
+def open_account_dialog(window: MainWindow, hands: SimulatedUser) -> MailAccountDialog:
+    """By the address at the right of the tab."""
+    window.show_tab("mail")
+    hands.wait()
+    page = window.current_page()
+    assert isinstance(page, MailPage)
+    hands.click(page.account)
+    return next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, MailAccountDialog) and widget.isVisible()
+    )
+
+
+def fill_in(dialog: MailAccountDialog, hands: SimulatedUser, password: str = PASSWORD) -> None:
+    """Enter the address and password with the keyboard."""
+    dialog.form.focus("address")
+    hands.press("Ctrl+A")
+    hands.type(USER)
+    hands.press("Return")
+    hands.type(password)
+    hands.press("Return")
+
+
+def checks_text(dialog: MailAccountDialog) -> str:
+    return " · ".join(widget.text() for widget in dialog.checks.findChildren(type(dialog.title)) if widget.isVisible())
+
+
+def test_an_address_and_a_password_are_enough_and_nothing_is_green_before_a_message_has_left(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve
+) -> None:
+    server = serve()
+    dialog = open_account_dialog(opened, hands)
+    assert dialog.form.fields["server"].isHidden()
+    fill_in(dialog, hands)
+    assert dialog.form.fields["address"].message == "Hébergée par OVHcloud"
+    assert server.readers == [USER]
+    assert "Essai parti" in checks_text(dialog)
+    assert load_mail_accounts(opened.settings) == ()
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog)
+    hands.click(dialog.use_button)
+    (kept,) = load_mail_accounts(opened.settings)
+    assert (kept.address, kept.server, kept.port) == (USER, "localhost", server.port)
+    assert PASSWORD not in repr(opened.settings)
+    page = opened.current_page()
+    assert isinstance(page, MailPage)
+    assert page.account.text() == USER
+
+
+def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve
+) -> None:
+    serve()
+    dialog = open_account_dialog(opened, hands)
+    fill_in(dialog, hands, "azerty")
+    assert dialog.form.fields["password"].state == "error"
+    assert dialog.form.fields["password"].control.hasFocus()
+    assert dialog.use_button.isHidden()
+    hands.type(PASSWORD)
+    hands.press("Return")
+    assert dialog.use_button.isVisible()
+    dialog.reject()
+
+
+def test_where_nothing_arrives_the_likeliest_reasons_come_first(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve
+) -> None:
+    server = serve()
+    dialog = open_account_dialog(opened, hands)
+    fill_in(dialog, hands)
+    hands.click(dialog.not_received_button)
+    assert "indésirables" in checks_text(dialog)
+    again = next(
+        widget for widget in dialog.checks.findChildren(type(dialog.use_button)) if widget.text() == "Renvoyer"
+    )
+    hands.click(again)
+    assert server.readers == [USER, USER]
+    dialog.reject()
+    assert load_mail_accounts(opened.settings) == ()
+
+
+def test_an_unknown_host_unfolds_the_settings(
+    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: None)
+    dialog = open_account_dialog(opened, hands)
+    dialog.form.focus("address")
+    hands.press("Ctrl+A")
+    hands.type(USER)
+    hands.press("Tab")
+    assert dialog.form.fields["server"].isVisible()
+    assert "serveur sortant" in dialog.form.fields["server"].message
+    assert "Le serveur d’asso.example n’a pas été trouvé" in checks_text(dialog)
+    dialog.reject()
+
+
+def test_what_waits_leaves_once_there_is_an_address(opened: MainWindow, hands: SimulatedUser, serve: Serve) -> None:
+    server, app = serve(), get_app(opened)
+    mailing = write_to(app, EMAIL, EMAIL)
+    driver = MailPageDriver(opened, hands)
+    page = driver.open()
+    assert page.card.isVisible()
+    assert "adresse d’envoi sur cet ordinateur" in page.card.strip.text.text()
+    hands.click(page.card._fix_button)
+    dialog = driver.dialog(MailAccountDialog)
+    assert isinstance(dialog, MailAccountDialog)
+    fill_in(dialog, hands)
+    hands.click(dialog.use_button)
+    hands.wait()
+    assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+    assert len(server.readers) == 3
+    assert page.card.isHidden()
+
+
+def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve
+) -> None:
+    serve()
+    driver = MailPageDriver(opened, hands)
+    mailing = write_to(driver.app, EMAIL)
+    page = driver.open()
+    hands.click(page.card.pause_button)
+    assert page.card.pill.text == "Suspendu"
+    hands.click(page.account)
+    dialog = driver.dialog(MailAccountDialog)
+    assert isinstance(dialog, MailAccountDialog)
+    fill_in(dialog, hands)
+    hands.click(dialog.use_button)
+    assert set(states(driver.app.outbox.messages(mailing)).values()) == {"waiting"}
+    hands.click(page.card.pause_button)
+    hands.wait()
+    assert set(states(driver.app.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_once_it_does(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve
+) -> None:
+    server, app, notice = serve(), get_app(opened), opened.overlay.notice
+    write_to(app, EMAIL, EMAIL)
+    hands.wait()
+    notice.dismiss()
+    opened.context.mail_sender.start()
+    hands.wait()
+    assert notice.isHidden()  # there is no address to send from yet
+    save_mail_account(opened.settings, account(server), PASSWORD)
+    opened.context.mail_sender.start()
+    hands.wait()
+    assert len(server.readers) == 2
+    assert "l’envoi reprend, encore 2 e-mails" in notice.text.text()
+
+
+def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_left(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server, app, notice, box = serve(), get_app(opened), opened.overlay.notice, FakeMailbox()
+    save_mail_account(opened.settings, account(server), PASSWORD)
+    with mailbox_server(box) as mailbox:
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
+        dialog = open_account_dialog(opened, hands)
+        hands.click(dialog.read_bounces)
+        hands.click(dialog.test)  # the password is known
+        assert "Refus lisibles" in checks_text(dialog)
+        assert_accessible(dialog)
+        assert_no_cut_text(dialog)
+        hands.click(dialog.use_button)
+        assert load_mail_accounts(opened.settings)[0].incoming == "localhost"
+        mailing = write_to(app, EMAIL)
+        hands.wait()
+        assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
+        box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
+        notice.dismiss()
+        watch = opened.context.mail_sender.bounce_watcher
+        assert watch.is_polling_soon
+        watch.poll()
+        hands.wait()
+        assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}
+        assert "est revenu" in notice.text.text()
+        box.on_password = "NO IMAP is off"
+        watch.poll()
+        hands.wait()
+    page = opened.current_page()
+    assert isinstance(page, MailPage)
+    assert "ne laisse aucun programme lire cette boîte" in page.account.toolTip()
+
+
+def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_waits(
+    opened: MainWindow, hands: SimulatedUser, serve: Serve, qtbot: QtBot
+) -> None:
+    server, app, notice = serve(), get_app(opened), opened.overlay.notice
+    save_mail_account(opened.settings, account(server), "")
+    mailing = write_to(app, EMAIL)
+    until(opened, lambda: f"mot de passe de {USER}" in notice.text.text(), qtbot)
+    hands.click(notice.action)
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, MailAccountDialog) and widget.isVisible()
+    )
+    assert dialog.password.hasFocus()
+    hands.type(PASSWORD)
+    hands.press("Return")
+    hands.click(dialog.use_button)
+    hands.wait()
+    assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}

@@ -1,0 +1,526 @@
+"""The Courrier tab on a real file: what was written, what came back, and writing again to those only."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from decimal import Decimal
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QMenu
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.progress import Progress
+from secretariat.core.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute, MemberRoute
+from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
+from secretariat.features.mail.rules import MessageState, ReturnReason, StaleReason
+from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
+from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog
+from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
+from secretariat.features.mail.ui.shared.sent_message_dialog import SentMessageDialog, open_sent_message
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules import Channel
+from secretariat.formats.table_reader import read_table
+from secretariat.pdf.writer import PdfWriter
+from secretariat.ui.list_export import build_exportable_list, write_list_spreadsheet
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.mail_sample import account_at, states
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.mail_page import EMAIL, PAPER, SENDER, MailPageDriver, members, write_to
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown
+
+pytestmark = pytest.mark.leaves_home
+
+
+def answer(app: Application, mailing_id: int, name: str, reply: str) -> None:
+    """Record an SMTP reply for the named recipient's e-mail."""
+    due = next(
+        message for message in iter(lambda: app.outbox.claim_next_email(SENDER), None) if message.content.name == name
+    )
+    app.outbox.record_outcome(
+        due.number, MessageState.ACCEPTED if reply.startswith("250") else MessageState.REFUSED, reply
+    )
+
+
+@pytest.fixture
+def driver(opened: MainWindow, hands: SimulatedUser) -> MailPageDriver:
+    return MailPageDriver(opened, hands)
+
+
+def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done(driver: MailPageDriver) -> None:
+    app = driver.app
+    calls = write_to(app, EMAIL, EMAIL, PAPER)
+    names = [row.name for row in app.outbox.messages(calls)]
+    first, second = [name for _id, name, _email in members(app, 2)]
+    answer(app, calls, first, "250 taken")
+    answer(app, calls, second, "550 5.1.1 User unknown")
+    letters = write_to(app, PAPER, PAPER, title="Cartes de membre 2027")
+    page = driver.open()
+    assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
+    shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
+    assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à reprendre"]}
+    assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À reprendre 1", "À poster 2"]
+    assert len(names) == 3
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+    assert_within_reach(driver.window)
+
+
+def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL, EMAIL, PAPER)
+    ((_id, first, _email),) = members(driver.app, 1)
+    answer(driver.app, calls, first, "550 5.1.1 User unknown")
+    page = driver.open()
+    assert page.card.isVisible()
+    assert page.card.details.text().startswith("1 e-mail refusé")
+    assert [row.id for row in page.model.shown_rows()] == [calls]
+    assert [line.message.name for line in page.panel.failed_deliveries.findChildren(FailedDeliveryRow)] == [first]
+    assert page.panel._printed.text() == "1 lettre à poster", "nobody said that it was printed"
+    assert page.panel.print_all.isVisible()
+    assert_no_cut_text(page, allow_elided=True)
+
+
+def test_a_person_is_found_as_well_as_a_subject(driver: MailPageDriver) -> None:
+    write_to(driver.app, EMAIL, EMAIL)
+    ((_id, name, _email),) = members(driver.app, 1)
+    write_to(driver.app, EMAIL, title="Invitation au salon")
+    page = driver.open()
+    driver.hands.press("Ctrl+F")
+    driver.hands.type("salon")
+    assert [row.title for row in page.model.shown_rows()] == ["Invitation au salon"]
+    driver.hands.press("Esc")
+    driver.hands.type(name.split()[0])
+    assert len(page.model.shown_rows()) == 2
+    driver.hands.press("Down", "Down", "Down")
+    assert [line.text() for line in page.panel.recipients.lines() if line.isVisible()] == [name]
+
+
+def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_written_to_again(
+    driver: MailPageDriver,
+) -> None:
+    app = driver.app
+    calls = write_to(app, EMAIL, EMAIL)
+    (_one, first, _mail), (party_id, second, email) = members(app, 2)
+    answer(app, calls, first, "250 taken")
+    answer(app, calls, second, "550 5.1.1 User unknown")
+    page = driver.open(FailedDeliveriesRoute())
+    assert page.chips.current() == "redo"
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    driver.hands.click(line.fix_button)
+    assert line.form is not None
+    assert line.form.value("email") == email
+    driver.hands.type("rien")
+    driver.hands.press("Return")
+    assert line.form.fields["email"].state == "error"
+    driver.hands.press("Ctrl+A")
+    driver.hands.type("contact@mal-tape.example")
+    driver.hands.press("Return")
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    driver.hands.click(line.fix_button)
+    assert line.form is not None
+    assert line.form.value("email") == "contact@mal-tape.example"
+    driver.hands.press("Ctrl+A")
+    driver.hands.type("contact@nouveau.example")
+    driver.hands.press("Return")
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    assert line.ready.text == "Prêt"
+    assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à celui qui est prêt"
+    driver.hands.click(page.panel.failed_deliveries.resend_button)
+    assert driver.window.overlay.notice.text.text().startswith("1\xa0e-mail part dans ")
+    app.outbox.pause(calls)  # something else is done meanwhile
+    driver.hands.wait()
+    driver.hands.click(driver.window.overlay.notice.action)
+    assert states(app.outbox.messages(calls)) == {first: "accepted", second: "refused"}
+    assert app.outbox.mailing(calls).is_paused
+    driver.hands.click(page.panel.failed_deliveries.resend_button)
+    assert states(app.outbox.messages(calls)) == {first: "accepted", second: "waiting"}
+    (again,) = [row for row in app.outbox.messages(calls) if row.party_id == party_id]
+    assert again.address == "contact@nouveau.example"
+    assert app.outbox.message_content(again.id).files[0].content == second.encode()
+
+
+def test_an_address_that_is_given_up_stays_as_it_was(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    ((_id, name, email),) = members(driver.app, 1)
+    answer(driver.app, calls, name, "550 5.1.1 User unknown")
+    page = driver.open(MailingRoute(calls))
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    driver.hands.click(line.fix_button)
+    driver.hands.type("x")
+    driver.hands.press("Esc")
+    assert line.form is None
+    assert page.split.is_panel_shown
+    assert members(driver.app, 1)[0][2] == email
+
+
+def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    due = driver.app.outbox.claim_next_email(SENDER)
+    assert due is not None
+    driver.app.outbox.record_outcome(due.number, MessageState.UNCERTAIN)
+    page = driver.open(MailingRoute(calls))
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    driver.hands.click(line.fix_button)
+    driver.choose("Bien arrivé")
+    assert list(states(driver.app.outbox.messages(calls)).values()) == ["accepted"]
+
+
+def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER, PAPER, PAPER)
+    page = driver.open(LettersToPostRoute())
+    driver.hands.click(page.panel.posted_all.more)
+    driver.choose("Un autre jour, ou seulement certains…")
+    dialog = driver.dialog(MarkSentDialog)
+    assert isinstance(dialog, MarkSentDialog)
+    assert dialog.record.text() == "Noter 3 départs"
+    driver.hands.press("Space")
+    driver.hands.click(dialog.record)
+    rows = driver.app.outbox.messages(letters)
+    assert sorted(str(row.state) for row in rows) == ["posted", "posted", "printed"]
+    assert {row.sent_on for row in rows} == {driver.window.context.today(), None}
+    driver.hands.click(page.panel.posted_all.all)
+    assert set(states(driver.app.outbox.messages(letters)).values()) == {"posted"}
+
+
+@pytest.mark.parametrize("days", [3, -3])
+def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
+    driver: MailPageDriver, days: int
+) -> None:
+    letters = write_to(driver.app, PAPER)
+    page = driver.open(LettersToPostRoute())
+    driver.hands.click(page.panel.posted_all.more)
+    driver.choose("Un autre jour, ou seulement certains…")
+    dialog = driver.dialog(MarkSentDialog)
+    assert isinstance(dialog, MarkSentDialog)
+    driver.hands.click(dialog.day)
+    driver.hands.type((driver.window.context.today() + timedelta(days=days)).strftime("%d/%m/%Y"))
+    driver.hands.click(dialog.record)
+    assert dialog.isVisible()
+    assert dialog._date_row.state == "error"
+    assert set(states(driver.app.outbox.messages(letters)).values()) == {"printed"}
+    dialog.reject()
+
+
+def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be_redone(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER, PAPER)
+    driver.app.outbox.mark_sent(letters)
+    _other, (_id, name, _email) = members(driver.app, 2)
+    page = driver.open(MailingRoute(letters))
+    driver.hands.click(page.panel.failed_deliveries.returned)
+    dialog = driver.dialog(ReturnedLetterDialog)
+    assert isinstance(dialog, ReturnedLetterDialog)
+    driver.hands.type(name)
+    dialog.reason.choose(ReturnReason.UNCLAIMED.value)
+    driver.hands.click(dialog.record_button)
+    assert name in dialog.status_label.text()
+    dialog.reject()
+    driver.hands.wait()
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    assert line.message.name == name
+    assert line.message.return_reason == ReturnReason.UNCLAIMED
+
+
+def test_a_letter_that_came_back_is_found_by_a_scan_after_the_other(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER, PAPER)
+    driver.app.outbox.mark_sent(letters)
+    driver.hands.click(driver.open(MailingRoute(letters)).panel.failed_deliveries.returned)
+    dialog = driver.dialog(ReturnedLetterDialog)
+    for party_id, _name, _email in members(driver.app, 2):
+        number = next(row.number for row in driver.app.overview.rows() if row.id == party_id)
+        driver.hands.type(build_card_code(driver.app.association.detail().card_key, number, driver.app.today))
+        driver.hands.press("Return")
+        driver.hands.wait(300)
+        assert {row.party_id for row in dialog.model.rows} == {party_id}
+    dialog.reject()
+
+
+def test_a_reason_that_was_noted_in_other_words_is_said_in_them(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER, PAPER)
+    driver.app.outbox.mark_sent(letters)
+    reasons = ("n’habite plus à l’adresse", ReturnReason.GONE.value)
+    for message, reason in zip(driver.app.outbox.messages(letters), reasons, strict=True):
+        driver.app.outbox.record_return(message.id, reason)
+    reason_texts = [mailing_text.format_failure_reason(message) for message in driver.app.outbox.messages(letters)]
+    assert [reason.replace("\u00a0", " ") for reason in reason_texts] == [
+        "Lettre revenue : n’habite plus à l’adresse",
+        "Lettre revenue : parti sans adresse",
+    ]
+
+
+def test_enter_on_a_reader_shows_the_exact_message_with_its_files(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    page = driver.open(MailingRoute(calls))
+    driver.hands.click(page.panel.recipients.lines()[0])
+    dialog = driver.dialog(SentMessageDialog)
+    assert isinstance(dialog, SentMessageDialog)
+    ((_id, name, _email),) = members(driver.app, 1)
+    assert dialog.text.toPlainText() == f"Bonjour {name}"
+    assert [widget.text() for widget in dialog._group.buttons()] == ["Message", "Appel.txt"]
+    assert_accessible(dialog)
+    dialog.reject()
+
+
+def test_a_members_card_shows_what_he_was_written(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    ((party_id, name, _email),) = members(driver.app, 1)
+    answer(driver.app, calls, name, "552 5.2.2 Mailbox full")
+    driver.window.go_to(MemberRoute(party_id))
+    driver.hands.wait(200)
+    inspector = driver.window.current_page().inspector  # type: ignore[attr-defined]
+    line = next(widget for widget in inspector._messages.lines() if widget.isVisible())
+    assert line.accessibleName().startswith("Appel de cotisations 2027, Boîte pleine")
+    inspector.all_messages_requested.emit()
+    driver.hands.wait()
+    dialog = driver.dialog(MessageListDialog)
+    assert isinstance(dialog, MessageListDialog)
+    assert [row.title for row in dialog.model.shown_rows()][:1] == ["Appel de cotisations 2027"]
+    dialog.reject()
+
+
+def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: MailPageDriver, tmp_path: Path) -> None:
+    calls = write_to(driver.app, EMAIL)
+    ((_id, name, _email),) = members(driver.app, 1)
+    due = driver.app.outbox.claim_next_email(SENDER)
+    assert due is not None
+    driver.app.outbox.record_outcome(due.number, MessageState.ACCEPTED, "250 taken")
+    report = tmp_path / "Undelivered.eml"
+    report.write_text(f"From: MAILER-DAEMON@asso.example\n\n550 5.1.1 User unknown\n\nMessage-ID: {due.number}\n")
+    driver.window.opening.open_or_import(report)
+    driver.hands.wait()
+    page = driver.window.current_page()
+    assert isinstance(page, MailPage)
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    assert line.message.name == name
+    other = tmp_path / "Bonjour.eml"
+    other.write_text("From: ami@asso.example\n\nBonjour\n")
+    driver.window.opening.open_or_import(other)
+    driver.hands.wait()
+    assert driver.window.overlay.notice.text.text().endswith("ne parle d’aucun message parti d’ici.")
+    assert states(driver.app.outbox.messages(calls)) == {name: "refused"}
+
+
+def test_the_first_page_counts_what_is_to_be_redone_and_posted(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL, PAPER)
+    ((_id, name, _email),) = members(driver.app, 1)
+    answer(driver.app, calls, name, "550 5.1.1 User unknown")
+    driver.window.show_tab("home")
+    driver.hands.wait()
+    page = driver.window.current_page()
+    page.refresh()
+    driver.hands.wait()
+    lines = {line.title: line.route for line in page.today.visible_items()}  # type: ignore[attr-defined]
+    assert lines["1 envoi à reprendre"] == FailedDeliveriesRoute()
+    assert lines["1 lettre à poster"] == LettersToPostRoute()
+
+
+def test_a_letter_that_came_back_is_printed_again_for_the_new_address(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER)
+    driver.app.outbox.mark_sent(letters)
+    (letter,) = driver.app.outbox.messages(letters)
+    driver.app.outbox.record_return(letter.id, ReturnReason.GONE)
+    page = driver.open(MailingRoute(letters))
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    if line.ready.isHidden():
+        driver.hands.click(line.fix_button)
+        assert line.form is not None
+        line.form.focus("street")
+        driver.hands.type("12 rue Neuve")
+        driver.hands.press("Ctrl+Return")
+    driver.hands.click(page.panel.failed_deliveries.resend_button)
+    preview = preview_shown()
+    assert preview.preview.page_count
+    preview.reject()
+    assert list(states(driver.app.outbox.messages(letters)).values()) == ["printed"]
+
+
+def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_kept(driver: MailPageDriver) -> None:
+    buffer = BytesIO()
+    with PdfWriter(buffer, title="Lettre", author="Amis") as document:
+        document.add_page(document.new_canvas())
+    page_of = MailAttachment(name="Lettre.pdf", content=buffer.getvalue())
+    messages = [
+        OutgoingMessage(party_id=party_id, name=name, channel=PAPER, address=name, files=(page_of,))
+        for party_id, name, _email in members(driver.app, 2)
+    ]
+    letters = driver.app.outbox.enqueue(QueueMailing(title="Lettre", sender="", messages=messages, held_s=0))
+    page = driver.open(MailingRoute(letters))
+    driver.hands.click(page.panel.print_all)
+    preview = preview_shown()
+    assert preview.preview.page_count == 2
+    preview.reject()
+    driver.hands.click(page.panel.recipients.lines()[0])
+    dialog = driver.dialog(SentMessageDialog)
+    assert isinstance(dialog, SentMessageDialog)
+    assert dialog.print.isVisible()
+    assert dialog.save.isVisible()
+    assert_no_cut_text(page)
+    dialog.reject()
+
+
+def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given_up(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL, EMAIL, EMAIL, PAPER)
+    answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    page = driver.open()
+    assert not page.card.cancel_button.isVisible()
+    driver.hands.click(page.card.pause_button)
+    driver.window.show_tab("home")
+    driver.hands.wait()
+    lines = driver.window.current_page().today.visible_items()  # type: ignore[attr-defined]
+    assert "2 e-mails ne sont pas encore partis" in [line.title for line in lines]
+    asked: list[str] = []
+    driver.window.context.ask = lambda _parent, _title, text, **_options: asked.append(text) or len(asked) > 1
+    driver.hands.click(driver.open().card.cancel_button)
+    assert page.card.isVisible(), "its letter may lie in the letter box"
+    assert asked[0].startswith("1 lettre n’est pas notée")
+    driver.hands.wait(600)
+    driver.hands.click(page.card.cancel_button)
+    assert not page.card.isVisible()
+    assert driver.app.outbox.claim_next_email(SENDER) is None
+    assert [row.reply for row in driver.app.outbox.messages(calls)] == ["250 ok", *[StaleReason.GIVEN_UP] * 3]
+    assert mailing_text.build_status_pill(driver.app.outbox.mailings()[0]).text == "1 parti sur 4"
+    assert driver.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
+
+
+def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    driver.app.accounts = lambda: (account_at(1),)
+    (first,) = driver.app.outbox.messages(calls)
+    driver.hands.click(driver.open(MailingRoute(calls)).panel.recipients.lines()[0])
+    dialog = driver.dialog(SentMessageDialog)
+    assert isinstance(dialog, SentMessageDialog)
+    driver.hands.double_click(dialog.resend_button)
+    copy, kept = driver.app.outbox.party_messages(first.party_id)[:2]
+    assert (kept, copy.title) == (first, "Copie : Appel de cotisations 2027")
+    assert driver.app.outbox.message_content(copy.id) == driver.app.outbox.message_content(first.id)
+
+
+def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL, EMAIL, EMAIL)
+    driver.app.outbox.mark_queued_uncertain()
+    driver.app.outbox.finish_delivery_run()
+    driver.hands.click(driver.open(MailingRoute(calls)).panel.failed_deliveries.decide)
+    driver.choose("Pas arrivés\u00a0: renvoyer")
+    assert [row.state for row in driver.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
+
+
+def test_the_number_of_a_registered_letter_is_typed_later_and_kept_however_the_sheet_is_left(
+    driver: MailPageDriver,
+) -> None:
+    letters = write_to(driver.app, Channel.REGISTERED)
+    driver.app.outbox.mark_sent(letters)
+    page = driver.open(MailingRoute(letters))
+    driver.hands.click(page.panel.recipients.lines()[0])
+    dialog = driver.dialog(SentMessageDialog)
+    assert isinstance(dialog, SentMessageDialog)
+    driver.hands.click(dialog.tracking)
+    driver.hands.type("1a 123 456 7890 1")
+    driver.hands.press("Esc")
+    (letter,) = driver.app.outbox.messages(letters)
+    text = mailing_text.format_delivery_status(letter, driver.window.context.to_local_time, driver.app.today)
+    assert text.startswith("Recommandé posté le ")
+    assert text.endswith(" · 1A 123 456 7890 1")
+
+
+def test_a_full_mailbox_is_named_at_the_top_and_its_attempts_can_be_ended(driver: MailPageDriver) -> None:
+    calls = write_to(driver.app, EMAIL)
+    due = driver.app.outbox.claim_next_email(SENDER)
+    assert due is not None
+    driver.app.outbox.record_outcome(due.number, MessageState.LATER, "452 4.2.2 Mailbox full")
+    page = driver.open(MailingRoute(calls))
+    (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
+    assert line.fix_button.text() == "Ne plus réessayer"
+    driver.hands.double_click(line.fix_button)
+    (message,) = driver.app.outbox.messages(calls)
+    assert (message.state, driver.app.outbox.find_next_due_time([SENDER])) == (MessageState.REFUSED, None)
+    (line,) = [widget for widget in page.panel.failed_deliveries.findChildren(FailedDeliveryRow) if widget.isVisible()]
+    assert (line.fix_button.isVisible(), line.fix_button.text()) == (True, "Corriger")
+    with pytest.raises(UserError):
+        driver.app.outbox.stop_retrying(message.id)
+
+
+def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: MailPageDriver, tmp_path: Path) -> None:
+    app = driver.app
+    text = app.member_letters.build_letters([party_id for party_id, _name, _email in members(app, 2)]).with_body(
+        "Bonjour."
+    )
+    ways = {recipient.party_id: (Channel.PAPER,) for recipient in text.addressees}
+    page = driver.open(MailingRoute(app.queue_mailing(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")))
+    assert not page.panel.moved.isVisible()
+    member = app.members.member(text.addressees[1].party_id)
+    app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
+    driver.hands.wait(300)
+    assert page.panel.moved.isVisible()
+    assert page.panel.moved.text() == f"L’adresse a changé depuis\xa0: {member.name}. Corrigez l’enveloppe."
+
+
+def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
+    driver: MailPageDriver, tmp_path: Path
+) -> None:
+    app = driver.app
+    text = app.dues_letters.prepare_reminders(())
+    paid, other = [
+        recipient for recipient in text.addressees if recipient.address_lines and not recipient.exclusion_reason
+    ][:2]
+    ways = {recipient.party_id: (Channel.PAPER,) for recipient in (paid, other)}
+    mailing = app.queue_mailing(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
+    page = driver.open(MailingRoute(mailing))
+    assert not page.panel.stale_warning.isVisible()
+    app.dues.record_payment(
+        RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today, method=PaymentMethod.TRANSFER)
+    )
+    driver.hands.wait(300)
+    assert page.panel.stale_warning.text() == f"Ce que dit la lettre a changé depuis\xa0: {paid.name}."
+    driver.hands.double_click(page.panel.withdraw_button)
+    assert states(app.outbox.messages(mailing)) == {paid.name: "withdrawn", other.name: "printed"}
+
+
+def test_one_letter_is_taken_out_and_the_export_says_so(driver: MailPageDriver, tmp_path: Path) -> None:
+    app = driver.app
+    mailing = write_to(app, Channel.PAPER, Channel.PAPER)
+    kept, posted = app.outbox.messages(mailing)
+    page = driver.open(MailingRoute(mailing))
+    driver.window.context.ask = lambda *_args, **_more: True
+    driver.hands.click(open_sent_message(page, driver.window.context, kept).withdraw_button)
+    with pytest.raises(UserError, match="plus à poster"):
+        app.outbox.withdraw_letters([kept.id])
+    app.outbox.mark_sent(mailing)
+    dialog = open_mailing_recipients(page, driver.window.context, app.outbox.mailing(mailing))
+    driver.hands.wait()
+    write_list_spreadsheet(tmp_path / "a.csv", build_exportable_list(dialog.table), Progress())
+    dialog.accept()
+    table = read_table(tmp_path / "a.csv")
+    assert list(table.headers) == ["Destinataire", "Canal", "Adresse", "État", "Date", "Détail"]
+    statuses = {row.cells[0]: row.cells[-1] for row in table.rows}
+    assert (statuses[kept.name], statuses[posted.name][:13]) == ("Non postée\xa0: elle a été retirée", "Lettre postée")
+
+
+def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPageDriver) -> None:
+    first, _second = write_to(driver.app, EMAIL), write_to(driver.app, EMAIL, title="Vœux")
+    page = driver.open()
+    for text, paused in (("Suspendre", [first]), ("Reprendre", [])):
+        menu = QMenu(page)
+        page.panel.fill_menu(menu, driver.app.outbox.mailing(first))
+        next(action for action in menu.actions() if action.text() == text).trigger()
+        driver.hands.wait()
+        assert [row.id for row in driver.app.outbox.mailings() if row.is_paused] == paused
+
+
+def test_on_a_narrow_window_the_panel_leaves_the_toolbar_free(driver: MailPageDriver) -> None:
+    mailing = write_to(driver.app, EMAIL)
+    driver.window.resize(911, 485)
+    page = driver.open()
+    driver.window.go_to(MailingRoute(mailing))
+    driver.hands.wait(200)
+    assert page.panel.isVisible()
+    assert page.childAt(page.write.mapTo(page, page.write.rect().center())) is page.write

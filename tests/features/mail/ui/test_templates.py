@@ -1,0 +1,224 @@
+"""« Modèles »: every text is changed on the desk, beside a page, and nothing is sent from there."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtWidgets import QPushButton
+
+from secretariat.core.routes import MailRoute
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.template_samples import build_template_sample
+from secretariat.features.mail.template_types_and_examples import TEMPLATES
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.mail.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
+from secretariat.features.mail.ui.template_list import TemplateList
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.leaves_home
+
+
+def models(window: MainWindow, hands: SimulatedUser, name: str) -> TemplateList:
+    """Open the template list and select the named template."""
+    window.go_to(MailRoute())
+    page = window.current_page()
+    assert isinstance(page, MailPage)
+    page.tabs.choose("wordings")
+    hands.wait()
+    page.templates.table.select_id(next(row.id for row in page.templates.model.rows if row.name == name))
+    page.templates.table.setFocus()
+    return page.templates
+
+
+def get_composer(window: MainWindow) -> MailComposerPage:
+    composer = window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert (composer.editing.is_open, composer.message.isVisible(), composer.foot.isVisible()) == (True, True, False)
+    return composer
+
+
+def editor_of(window: MainWindow, hands: SimulatedUser, name: str) -> ComposerTextEditor:
+    models(window, hands, name)
+    hands.press("Return")
+    return get_composer(window).editing.editor
+
+
+@pytest.mark.parametrize("name", ["reminder", "membership_certificate", "proxy", "invoice"])
+def test_a_model_is_changed_beside_a_page_and_nothing_is_sent(
+    opened: MainWindow, hands: SimulatedUser, name: str
+) -> None:
+    app = get_app(opened)
+    before = app.outbox.mailings()
+    for last_key in ("Esc", "Ctrl+Return"):
+        editor_of(opened, hands, name)
+        assert not app.association.customised_template_names()
+        hands.type("Oh! ")
+        hands.wait(600)
+        pages = get_composer(opened).message.pages
+        assert pages.isVisible()
+        assert pages.page == (pages.page_count if name == "proxy" else 1)
+        hands.press(last_key)
+        assert isinstance(opened.current_page(), MailPage)
+    assert app.association.customised_template_names() == {name}
+    assert app.association.template(name).count("Oh!") == 2, "what was typed before Échap was still there"
+    assert app.outbox.mailings() == before
+
+
+@pytest.mark.parametrize(
+    ("name", "field", "other", "expected"),
+    [
+        ("convocation", "{{ salutation }}", "{{ salutations }}", "salutations"),
+        ("convocation", "{{ day }}", "bientôt", "jour de la réunion"),
+        ("membership_certificate", "{{ member }}", "quelqu’un", "nom de l’adhérent"),
+        ("cancellation", "{{ day }}", "bientôt", "jour de la réunion"),
+    ],
+)
+def test_a_text_that_is_wrong_or_silent_on_what_it_must_say_is_not_recorded(
+    opened: MainWindow, hands: SimulatedUser, name: str, field: str, other: str, expected: str
+) -> None:
+    editor = editor_of(opened, hands, name)
+    editor.body_editor.replace_template(editor.body_editor.template().replace(field, other))
+    hands.click(editor.accept_button)
+    assert expected in editor.fault.text.text()
+    assert not get_app(opened).association.customised_template_names()
+
+
+def test_who_gets_no_page_is_shown_the_words_of_the_e_mail(opened: MainWindow, hands: SimulatedUser) -> None:
+    """She changed the passage for paper, and the e-mails stayed as they were."""
+    editor, composer = editor_of(opened, hands, "invitation"), get_composer(opened)
+    hands.wait(300)
+    assert composer.message.mail.isVisible()
+    typed, shown = (
+        " ".join(widget.toPlainText() for widget in editor.body_editor.editors()),
+        composer.message.mail.text.toPlainText(),
+    )
+    assert ["répond" in content for content in (typed, shown)] == [True, True]
+
+
+def test_a_text_that_is_set_back_is_the_delivered_one_again(opened: MainWindow, hands: SimulatedUser) -> None:
+    texts = get_app(opened).association
+    delivered = texts.template("convocation")
+    texts.set_template(SetTemplate(name="convocation", body=f"Bonjour. {delivered}"))
+    editor = editor_of(opened, hands, "convocation")
+    hands.click(editor.original)
+    hands.click(editor.accept_button)
+    assert (texts.template("convocation"), texts.customised_template_names()) == (delivered, frozenset())
+
+
+def test_a_new_model_begins_as_a_copy_is_called_by_its_subject_and_can_be_deleted(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = get_app(opened)
+    listed = models(opened, hands, "welcome")
+    assert not listed.delete.isVisible()
+    hands.click(listed.new)
+    editor = get_composer(opened).editing.editor
+    hands.click(editor.accept_button)
+    assert not app.association.customised_template_names(), "it has no name yet"
+    hands.type("Retour")
+    hands.double_click(editor.accept_button)
+    assert app.association.customised_template_names() == {"letter:Retour"}
+    assert listed.table.current_row().name == "letter:Retour"
+    assert app.association.template("letter:Retour") == app.association.template("welcome")
+    app.association.set_template(SetTemplate(name="letter:Suite", subject="Suite", body="Bonjour"))
+    models(opened, hands, "letter:Retour")
+    hands.press("Del", "Del")
+    assert app.association.customised_template_names() == {"letter:Suite"}
+    app.undo()
+    assert app.association.customised_template_names() == {"letter:Retour", "letter:Suite"}
+
+
+def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindow) -> None:
+    texts = [build_template_sample(get_app(opened), kind.name) for kind in TEMPLATES]
+    assert [text.kind for text in texts] == [kind.name for kind in TEMPLATES]
+    assert {text.kind for text in texts if text.remark} == {
+        "cancellation",
+        "invoice",
+        "credit_note",
+        "headcount_request",
+        "dues_correction",
+        "project_news",
+    }
+
+
+def test_a_draft_that_is_taken_up_again_replaces_a_colleagues_text_only_once_she_agreed(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    texts = get_app(opened).association
+    editor_of(opened, hands, "welcome")
+    hands.type("Mien ")
+    hands.press("Esc")
+    texts.set_template(SetTemplate(name="welcome", body="Sien " + texts.template("welcome")))
+    editor = editor_of(opened, hands, "welcome")
+    assert editor.conflict_strip.isVisible()
+    for agrees, text in ((False, "Sien"), (True, "Mien")):
+        opened.context.ask = lambda *_question, answer=agrees, **_options: answer
+        hands.wait(600)
+        hands.click(editor.accept_button)
+        assert text in texts.template("welcome")
+
+
+def test_a_model_without_a_text_is_not_kept(opened: MainWindow, hands: SimulatedUser) -> None:
+    texts = get_app(opened).association
+    texts.set_template(SetTemplate(name="letter:Mien", subject="Mien", body="Bonjour"))
+    editor = editor_of(opened, hands, "letter:Mien")
+    hands.press("Ctrl+A", "Backspace", "Ctrl+Return")
+    assert (editor.fault.isVisible(), texts.template("letter:Mien")) == (True, "Bonjour")
+
+
+def test_tab_leads_from_the_subject_into_the_text_and_what_is_given_up_can_be_taken_up_again(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    hands.click(models(opened, hands, "letter").new)
+    editor = get_composer(opened).editing.editor
+    hands.type("Voeux")
+    hands.press("Tab")
+    hands.type("Bonne annee")
+    assert "Bonne annee" in editor.texts()[1]
+    hands.click(editor.cancel)
+    assert isinstance(opened.current_page(), MailPage)
+    hands.wait(600)
+    hands.click(
+        next(widget for widget in opened.overlay.notice.findChildren(QPushButton) if widget.text() == "Reprendre")
+    )
+    assert "Bonne annee" in get_composer(opened).editing.editor.texts()[1]
+
+
+def test_words_typed_for_one_way_only_are_told_and_both_are_shown(opened: MainWindow, hands: SimulatedUser) -> None:
+    """She added words to the letter, and 153 e-mails left without them."""
+    editor = editor_of(opened, hands, "invitation")
+    text = next(widget for widget in editor.body_editor.editors() if "répondez" in widget.toPlainText())
+    text.setFocus()
+    hands.type("Oh ! ")
+    assert not editor.channel_warning.isVisible()
+    text.setTextCursor(text.document().find("simplement"))
+    hands.type("vite")
+    hands.click(editor.channel_warning.findChild(QPushButton))
+    cases = [field.toPlainText() for _path, _before, field in opened.findChild(ConditionalCasesPopup).fields]
+    assert ["vite" in case for case in cases] == [True, False, False, False]
+    assert not editor.channel_warning.isVisible()
+
+
+def test_the_keys_of_a_text_lead_through_the_letter_and_open_no_import(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    editors = editor_of(opened, hands, "reminder").body_editor.editors()
+    hands.press("Ctrl+I", "Ctrl+End")
+    assert editors[-1].hasFocus()
+    hands.press("Ctrl+Home")
+    assert editors[0].hasFocus()
+
+
+def test_a_field_that_is_clicked_twice_is_inserted_once_and_bold_has_a_button(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    editor = editor_of(opened, hands, "welcome")
+    before, fields = editor.body_editor.template(), editor.fields
+    hands.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
+    assert editor.body_editor.template().count("{{") == before.count("{{") + 1
+    hands.click(editor.bold)
+    hands.type("Oh")
+    assert "**Oh**" in editor.body_editor.template()

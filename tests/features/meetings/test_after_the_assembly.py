@@ -1,0 +1,252 @@
+"""What follows signed minutes: the next vote approves them, the prefecture and the members get them (issue 14)."""
+
+from __future__ import annotations
+
+import io
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import StaleRecordError
+from secretariat.db.attachments import store_attachment
+from secretariat.db.errors import UndoConflictError
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.models import StatuteText
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
+from secretariat.features.meetings.minute_book.service.undo_guard import SignatureUndoError
+from secretariat.features.meetings.minutes.commands import CorrectVote, RecordExternalConvocation
+from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting.commands import GroupTally, RecordCounts
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.minute_book import seal_minutes, send_minutes
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.after_the_assembly import held, next_assembly, open_assembly
+from tests.helpers.services.minute_book import change
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+
+def first_vote(app: Application, clock: FixedClock) -> tuple[int, int]:
+    """Open the first vote of the 2028 assembly; return the meeting and resolution ids."""
+    following = next_assembly(app)
+    resolution = app.voting.create_resolutions_from_agenda(following)[0]
+    open_assembly(app, clock, following)
+    app.voting.open_vote(resolution)
+    return following, resolution
+
+
+def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    following, resolution = first_vote(app, clock)
+    waiting = app.minute_book.approval(meeting)
+    assert waiting.approving is not None
+    assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SIGNED, following, 1)
+    vote_all_for(app, resolution)
+    assert_undoable(app, lambda: app.voting.proclaim(resolution))
+    approved = app.minute_book.approval(meeting)
+    assert (approved.state, approved.approved_on) == (MinutesState.APPROVED, date(2028, 6, 15))
+    app.minute_book.seal(meeting)
+    assert app.minute_book.verify() is None
+
+
+def test_a_rejected_resolution_approves_nothing(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    _following, resolution = first_vote(app, clock)
+    against = VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)
+    app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=against),)))
+    app.voting.proclaim(resolution)
+    assert app.minute_book.approval(meeting).state is MinutesState.SIGNED
+
+
+def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    following, resolution = first_vote(app, clock)
+    against = (GroupTally(tally=VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)),)
+    vote_all_for(app, resolution)
+    app.voting.proclaim(resolution)
+    app.live_meeting.close_meeting(following)
+    correction = CorrectVote(meeting_id=following, resolution_id=resolution, at=clock.now(), counts=against)
+    app.minutes.correct_vote(correction)
+    waiting = app.minute_book.approval(meeting)
+    assert (waiting.state, waiting.approved_on) == (MinutesState.SIGNED, None)
+
+
+def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    _following, resolution = first_vote(app, clock)
+    vote_all_for(app, resolution)
+    app.voting.proclaim(resolution)
+    app.minute_book.sign(meeting)
+    assert app.minute_book.approval(meeting).next_step is MinutesState.SEALED
+
+
+def test_statutes_without_approval_put_none_on_the_agenda_and_seal_what_is_signed(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting = held(app, clock)
+    set_rule(app, "minutes_approved", False, MeetingKind.ORDINARY)
+    app.minute_book.sign(meeting)
+    assert AgendaSubject.MINUTES not in [item.subject for item in app.meetings.detail(next_assembly(app)).agenda]
+    assert app.minute_book.seal(meeting).number == 1
+
+
+def test_a_changed_article_is_to_be_declared_and_its_rule_updated(app: Application, clock: FixedClock) -> None:
+    """TV-AG-08; no rule comes from article 30."""
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    left = app.minute_book.post_meeting_tasks(meeting)
+    assert left.deadline is not None
+    assert (left.deadline.target, left.articles, left.declared_on) == (date(2027, 9, 17), ("12",), None)
+    app.association.set_statute(
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/5", article="12", effective_on=app.today)
+    )
+    app.committees.record_declaration(RecordDeclaration(changed_on=app.today, declared_on=date(2027, 7, 1)))
+    left = app.minute_book.post_meeting_tasks(meeting)
+    assert (left.articles, left.declared_on) == ((), date(2027, 7, 1))
+
+
+def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    meeting = held(app, clock)
+    with pytest.raises(MinutesNotSignedError):
+        app.minute_book.build_filing_pack(meeting)
+    signed = app.minute_book.sign(meeting)
+    app.minute_book.add_erratum(meeting, "Lire « 2028 ».")
+
+    def give_statutes(on: date) -> None:
+        with app.store.write("Statutes") as unit:
+            digest = store_attachment(
+                unit.session, f"%PDF-{on}".encode(), file_name="statuts.pdf", media_type="application/pdf"
+            )
+            unit.add(StatuteText(effective_on=on, file_name="statuts.pdf", digest=digest))
+
+    give_statutes(date(2020, 1, 1))
+    assert "ceux d’avant cette réunion" in app.minute_book.build_filing_pack(meeting).missing[-1]
+    give_statutes(app.today)
+    pack = app.minute_book.build_filing_pack(meeting)
+    folder = app.minute_book.write_filing_pack(pack, tmp_path)
+    files = {path.name: path.read_bytes() for path in sorted(folder.iterdir())}
+    assert list(files) == [
+        "00 Que faire de ce dossier.pdf",
+        "01 Procès-verbal 2027-AGO-01.pdf",
+        "02 Rectificatif 1.pdf",
+        "03 Annexe 1-Budget 2028.csv",
+        "04 Extrait certifié conforme.pdf",
+        "05 Statuts.pdf",
+    ]
+    guide, minutes, _erratum, annex, extract, statutes = files.values()
+    assert (minutes, annex, statutes) == (
+        app.minute_book.signed_document_pdf(signed),
+        b"Poste;Montant",
+        b"%PDF-2027-06-17",
+    )
+    guide_text = flat(" ".join(texts(guide)))
+    assert all(phrase in guide_text for phrase in ("17 septembre 2027", "13972", "Aucun dirigeant"))
+    guide_text = flat(" ".join(texts(extract)))
+    assert ("article 12" in guide_text, "Le budget est adopté" in guide_text, "a été rectifié" in guide_text) == (
+        True,
+        False,
+        True,
+    )
+    assert app.minute_book.write_filing_pack(pack, tmp_path) != folder
+
+
+def test_an_extract_of_a_draft_says_so(app: Application, clock: FixedClock) -> None:
+    app.minute_book.print_extract(held(app, clock), (1,), file := io.BytesIO())
+    assert "pas encore signé" in flat(" ".join(texts(file.getvalue())))
+
+
+def test_a_changed_annex_is_found(app: Application, clock: FixedClock) -> None:
+    app.minute_book.sign(held(app, clock))
+    change(app, "UPDATE attachment SET content = :content WHERE file_name = 'budget.csv'", content=b"Autre")
+    assert "une annexe a été modifiée" in str(app.minute_book.verify())
+
+
+def test_minutes_go_once_to_the_members_with_their_annexes_and_are_not_unsigned_afterwards(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting = held(app, clock)
+    with pytest.raises(MinutesNotSignedError):
+        app.minute_book.build_minutes_letters(meeting)
+    app.minute_book.sign(meeting)
+    before = app.minute_book.build_minutes_letters(meeting)
+    app.undo()
+    signed = app.minute_book.sign(meeting, date(2027, 6, 18))
+    signing = app.undo_log.next_undo()
+    with pytest.raises(StaleRecordError):
+        send_minutes(app, before)
+    mailing = send_minutes(app, app.minute_book.build_minutes_letters(meeting))
+    messages = [app.outbox.message_content(row.id) for row in app.outbox.messages(mailing)]
+    assert len(messages) == app.minute_book.post_meeting_tasks(meeting).sent_count > 1
+    for message in messages:
+        assert [file.content for file in message.files] == [
+            app.minute_book.signed_document_pdf(signed),
+            b"Poste;Montant",
+        ]
+        assert flat(signed.citation) in flat(message.text)
+    again = {
+        addressee.party_id: addressee.exclusion_reason
+        for addressee in app.minute_book.build_minutes_letters(meeting).addressees
+    }
+    assert all(again[message.party_id] for message in messages)
+    with pytest.raises(UndoConflictError, match="Envoi"):
+        app.undo(signing)
+
+
+def test_only_the_last_signature_is_undone(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    signing = app.undo_log.next_undo()
+    following, resolution = first_vote(app, clock)
+    app.voting.mark_not_put_to_vote(resolution, "Reporté")
+    app.live_meeting.close_meeting(following)
+    app.minutes.record_external_convocation(
+        RecordExternalConvocation(meeting_id=following, sent_on=date(2028, 5, 26), channel=None)
+    )
+    seal_minutes(app, following)
+    with pytest.raises(SignatureUndoError, match="d’autres procès-verbaux"):
+        app.undo(signing)
+    assert app.minute_book.verify() is None
+
+
+def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application, clock: FixedClock) -> None:
+    """A secretary's trial: a beaten administrator was declared « Sans changement », and nothing said so."""
+    meeting = held(app, clock)
+    board = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    karim = next(choice for choice in app.committees.person_choices() if choice.name == "Karim Khelifi")
+    his = {"person_id": karim.person_id, "organisation_id": karim.organisation_id, "starts_on": date(2026, 1, 1)}
+    mandate_id = app.committees.save_mandate(SaveMandate(body_id=board, function=MandateFunction.MEMBER, **his))
+    app.committees.save_mandate(SaveMandate(body_id=bureau, function=MandateFunction.TREASURER, **his))
+    app.committees.end_mandate(EndMandate(mandate_id=mandate_id, ended_on=app.today))
+    app.minute_book.sign(meeting)
+    assert app.minute_book.build_filing_pack(meeting).missing[0].startswith("Karim Khelifi quitte le conseil")
+
+
+def test_the_pack_names_the_offices_that_nobody_holds(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    notices = []
+    functions = MandateFunction.MEMBER, MandateFunction.CO_PRESIDENT, MandateFunction.TREASURER
+    for who, function in zip(app.committees.person_choices(), functions, strict=False):
+        app.committees.save_mandate(
+            SaveMandate(body_id=bureau, function=function, person_id=who.person_id, starts_on=date(2026, 1, 1))
+        )
+        lacks = " ".join(app.minute_book.build_filing_pack(meeting).missing)
+        notices.append(("la présidence" in lacks, "la trésorerie" in lacks))
+    assert notices == [(True, True), (False, True), (False, False)]

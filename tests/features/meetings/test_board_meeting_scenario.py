@@ -1,0 +1,154 @@
+"""One afternoon of a board: who leaves, gives a pouvoir and comes back, and the figures of each vote."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import get_language, set_language
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
+from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
+    TooManyVotesError,
+    VoteCountMismatchError,
+)
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.board_meeting_scenario import play, vote
+from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
+from tests.helpers.setup_cache import cached_setup
+
+
+def test_each_vote_has_the_voters_of_its_moment(app: Application, clock: FixedClock) -> None:
+    _meeting, _people, figures = play(app, clock)
+    assert [result.votes_present for result in figures] == [17, 16, 16, 14, 15]
+    assert [result.ways[VoteChannel.ROOM].people_count for result in figures] == [17, 16, 15, 14, 15]
+    carried = [result.ways[VoteChannel.PROXY].votes if VoteChannel.PROXY in result.ways else 0 for result in figures]
+    assert carried == [0, 0, 1, 0, 0]
+    assert {(result.quorum.base, result.quorum.threshold) for result in figures} == {(17, 9)}
+    assert [(result.tally.for_count, result.tally.against_count) for result in figures] == [
+        (17, 0),
+        (15, 1),
+        (14, 2),
+        (14, 0),
+        (15, 0),
+    ]
+    assert all(result.is_adopted for result in figures)
+    assert [result.is_unanimous for result in figures] == [True, False, False, True, True]
+
+
+def test_figures_of_a_vote_stay_when_people_come_and_go_afterwards(app: Application, clock: FixedClock) -> None:
+    meeting, _people, figures = play(app, clock)
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    assert [row.figures for row in app.voting.resolutions(meeting)] == figures
+
+
+def test_more_votes_than_the_moment_has_are_refused_and_fewer_ask_why(app: Application, clock: FixedClock) -> None:
+    meeting, people = prepare_board(app)
+    check_in_all_and_open(app, clock, meeting, people)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Hugo"]))
+    resolution = app.voting.save_resolution(SaveResolution(meeting_id=meeting, title="Budget"))
+    app.voting.open_vote(resolution)
+
+    def count(votes: int) -> None:
+        counts = (GroupTally(tally=VoteTally(for_count=votes)),)
+        app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=counts))
+
+    count(17)
+    with pytest.raises(TooManyVotesError):
+        app.voting.proclaim(resolution)
+    count(15)
+    with pytest.raises(VoteCountMismatchError):
+        app.voting.proclaim(resolution)
+    assert app.voting.proclaim(resolution, explanation="Une personne était au téléphone.").difference == 1
+
+
+@cached_setup
+def turn_up(app: Application, clock: FixedClock) -> tuple[int, VoteFigures, VoteFigures]:
+    """Somebody who had given a pouvoir comes at 15 h 12: the meeting's id, and a vote before and after."""
+    meeting, people = prepare_board(app)
+    app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"]))
+    clock.instant = at(15, 0)
+    for name, person_id in people.items():
+        if name != "Hugo":
+            app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=person_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chair_id=people["Alix"]))
+    budget, scale = (
+        app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=title)) for title in ("Budget", "Barème")
+    )
+    before = vote(app, clock, budget, at(15, 5))
+    clock.instant = at(15, 12)
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
+    return meeting, before, vote(app, clock, scale, at(15, 15))
+
+
+def test_a_giver_who_turns_up_while_the_holder_is_present_votes_alone(app: Application, clock: FixedClock) -> None:
+    meeting, before, after = turn_up(app, clock)
+    assert (before.votes_present, before.ways[VoteChannel.ROOM].people_count) == (17, 16)
+    assert (after.votes_present, after.ways[VoteChannel.ROOM].people_count) == (17, 17)
+    assert [row.standing for row in app.proxies.detail(meeting).rows] == [ProxyStatus.FALLEN]
+
+
+@pytest.fixture
+def in_french() -> Iterator[None]:
+    former = get_language()
+    set_language("fr")
+    yield
+    set_language(former)
+
+
+@pytest.mark.usefixtures("in_french")
+def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClock) -> None:
+    meeting, _people, _figures = play(app, clock)
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    parts = plain(generate_minutes(app, meeting)).split("### ")
+    opening, first, second, third, fourth, fifth = parts
+    assert "17 présents ou représentés sur 17, pour 9 requis" in opening
+    assert "17 voix peuvent s’exprimer, détenues par 17 membres présents." in first
+    assert "**adoptée** à l’unanimité (17 voix)" in first
+    assert "M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote." in first  # and before the second
+    assert "16 voix peuvent s’exprimer, détenues par 16 membres présents." in second
+    assert "**adoptée** par 15 voix pour et une contre." in second
+    assert "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin." in second
+    assert "16 voix peuvent s’exprimer, détenues par 15 membres présents." in third
+    assert "**adoptée** par 14 voix pour et 2 contre." in third
+    assert "Mme Léa Guérin quitte la séance à 16 h 10" in third
+    assert "le pouvoir de M. Karim Khelifi devient caduc." in third
+    assert "14 voix peuvent s’exprimer, détenues par 14 membres présents." in fourth
+    assert "M. Karim Khelifi revient en séance à 16 h 20." in fourth
+    assert "15 voix peuvent s’exprimer, détenues par 15 membres présents." in fifth
+    assert "la séance est levée à 17 h." in fifth
+
+
+@pytest.mark.usefixtures("in_french")
+def test_the_minutes_say_that_a_pouvoir_fell(app: Application, clock: FixedClock) -> None:
+    meeting = turn_up(app, clock)[0]
+    clock.instant = at(16, 0)
+    app.live_meeting.close_meeting(meeting)
+    text = plain(generate_minutes(app, meeting))
+    sentence = "M. Hugo Delmas rejoint la séance à 15 h 12 ; le pouvoir donné à Mme Léa Guérin tombe."
+    assert sentence in text.partition("Première résolution")[2].partition("Deuxième résolution")[0], text
+
+
+@pytest.mark.usefixtures("in_french")
+def test_who_leaves_after_the_last_vote_missed_none(app: Application, clock: FixedClock) -> None:
+    meeting, people, _figures = play(app, clock)
+    clock.instant = at(16, 50)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Maud"]))
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    assert "Mme Maud Texier quitte la séance à 16 h 50." in plain(generate_minutes(app, meeting))
+
+
+def plain(text: str) -> str:
+    """With ordinary spaces in the place of those that do not break."""
+    return text.replace("\u00a0", " ").replace("\u202f", " ")

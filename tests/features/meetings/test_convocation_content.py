@@ -1,0 +1,114 @@
+"""What members read in a convocation: pouvoirs, the video link, articles, their own title."""
+
+from __future__ import annotations
+
+import io
+from datetime import date, time
+
+import pypdf
+import pypdfium2
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.i18n import set_language
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.pdf.convocation import write_convocations
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
+from secretariat.pdf.letter_to_email import render_letter_text
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.services.meetings_sample import COMPANIES, prepare
+
+LINK = "https://visio.example.org/arvenne-numerique/AGE2027-assemblee-extraordinaire"
+
+
+@pytest.fixture(autouse=True)
+def _french() -> None:
+    set_language("fr")
+
+
+def assembled(app: Application, kind: MeetingKind, **changes: object) -> int:
+    prepare(app)
+    values = {"kind": kind, "held_on": date(2027, 6, 24), "starts": time(18, 30), **changes}
+    meeting = app.meetings.save_meeting(SaveMeeting(**values))  # type: ignore[arg-type]
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Modification des statuts"))
+    return meeting
+
+
+def forbid_proxies(app: Application, kind: MeetingKind) -> None:
+    for name, value in (("proxies_allowed", False), ("quorum", "1/4")):
+        app.association.set_statute(
+            SetStatute(meeting_kind=kind, name=name, value=value, article="12", effective_on=date(2020, 1, 1))
+        )
+
+
+def printed(app: Application, meeting: int, name: str = "Abeille Data") -> bytes:
+    draft = app.meetings.convocation_draft(meeting)
+    letters = ConvocationBuilder(draft, ConvocationOptions())
+    file = io.BytesIO()
+    write_convocations(
+        file, letters.shared_content, [letters.build_letter(row) for row in draft.recipients if row.name == name]
+    )
+    return file.getvalue()
+
+
+def test_where_pouvoirs_are_forbidden_the_letter_says_so_and_speaks_of_them_nowhere_else(app: Application) -> None:
+    """PAPERS-01, PAPERS-05: and « 12 », typed where the article is asked for, is printed « art. 12 »."""
+    meeting = assembled(app, MeetingKind.EXTRAORDINARY, room="Salle", city="Clermont-Ferrand")
+    forbid_proxies(app, MeetingKind.EXTRAORDINARY)
+    first, second = (flat(page) for page in texts(printed(app, meeting)))
+    forbidden = "Les pouvoirs ne sont pas admis (art. 12)."
+    assert forbidden in first
+    assert forbidden in second
+    assert "(art. 12 des statuts)" in first
+    assert "je serai absent(e)" in second
+    for word in ("pouvoir", "représenté", "mandataire"):
+        rest = f"{first} {second}".replace(forbidden, "").replace("Pouvoir.", "").casefold()
+        assert word not in rest
+
+
+def test_the_video_link_is_whole_on_its_line_and_opens_with_a_click(app: Application) -> None:
+    """PAPERS-02: in the message too, which has no next page."""
+    meeting = assembled(app, MeetingKind.ORDINARY, video_link=LINK)
+    data = printed(app, meeting)
+    with pypdfium2.PdfDocument(data) as document:
+        assert LINK in document[1].get_textpage().get_text_bounded().splitlines()
+    (click,) = pypdf.PdfReader(io.BytesIO(data)).pages[1]["/Annots"]
+    assert click["/A"]["/URI"] == LINK
+    assert LINK in [element.text for element in read_tagged_elements(data) if element.kind == "Link"]
+    letters = app.meetings.convocation_letters(meeting)
+    assert LINK in render_letter_text(letters.build_letter(letters.addressees[0], by_email=True)).splitlines()
+
+
+def test_pouvoirs_come_back_by_the_day_of_the_statutes_when_none_is_typed(app: Application) -> None:
+    """PAPERS-06, MEETINGS-19: nothing is missing, and the paper names the day that the desk keeps to."""
+    meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
+    assert not app.meetings.detail(meeting).gaps
+    text = flat(" ".join(texts(printed(app, meeting))))
+    assert text.count("au plus tard le 22 juin 2027") == 3
+    assert "avant ." not in text
+
+
+def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application) -> None:
+    """PAPERS-06."""
+    meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
+    app.members.add_member(
+        AddMember(
+            kind=PartyKind.PERSON,
+            name="",
+            civility="Madame",
+            first_name="Ève",
+            last_name="Cœur",
+            category_id=COMPANIES,
+            joined_on=date(2027, 1, 1),
+        )
+    )
+    draft = app.meetings.convocation_draft(meeting)
+    letters = ConvocationBuilder(draft, ConvocationOptions())
+    salutations = {row.name: flat(letters.build_letter(row).salutation) for row in draft.recipients}
+    assert salutations["Abeille Data"] == "Madame, chère adhérente,"
+    assert next(text for name, text in salutations.items() if "Cœur" in name) == "Madame, chère adhérente,"

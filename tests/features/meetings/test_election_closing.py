@@ -1,0 +1,429 @@
+"""How an election ends: seats that are declined, candidates who withdraw, seats left vacant, the end of the sitting."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.features.committees.commands import SaveMandate
+from secretariat.features.committees.models import Mandate
+from secretariat.features.meetings.commands import SaveMinutes
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
+from secretariat.features.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
+from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError
+from secretariat.features.meetings.service.minutes_lock import MeetingSealedError
+from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
+from secretariat.features.meetings.voting.models import Candidate, Election
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
+from secretariat.features.meetings.voting.service.election_closing import SeatNotAllowedError
+from secretariat.features.meetings.voting.text import format_round_explanation
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.meetings_sample import HELD_ON
+from tests.helpers.services.voting_elections import add_election, count, stand
+from tests.helpers.services.voting_sample import VotingSample, board_in_session
+from tests.helpers.tables import assert_undoable
+
+
+def hold_round(board: VotingSample, clock: FixedClock, election: int, votes: dict[int, int]) -> None:
+    """Open, count and close a round, advancing the clock by 15 minutes."""
+    clock.instant += timedelta(minutes=5)
+    round_ = board.app.voting.open_round(election)
+    count(board, round_, votes)
+    clock.instant += timedelta(minutes=5)
+    board.app.voting.close_round(round_)
+    clock.instant += timedelta(minutes=5)
+
+
+def sitting_people(board: VotingSample, election: int) -> set[str]:
+    body = board.app.voting.election(election).body_id
+    return {mandate.person for mandate in board.app.committees.mandates(body, HELD_ON) if mandate.is_sitting}
+
+
+def minutes_text(board: VotingSample) -> str:
+    """Generate the minutes with plain spaces."""
+    return generate_minutes(board.app, board.meeting).replace("\u00a0", " ").replace("\u202f", " ")
+
+
+def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+    assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
+    row = app.voting.election(election)
+    assert (row.vacant, row.needs_next) == (2, True)
+    with app.store.read() as unit:
+        names, seats, most = load_ballot_choices(unit.session, unit.get(Election, election))
+    assert (names, seats, most) == (("Léa Guérin", "Noé Prigent"), 2, 2)
+    hold_round(board, clock, election, {léa: 17, noé: 16})
+    row = app.voting.election(election)
+    assert row.round_rows[1].figures is not None
+    assert (row.round_rows[1].figures.seats, row.vacant, row.needs_next) == (2, 0, False)
+    app.voting.close_election(election)
+    assert sitting_people(board, election) == {"Léa Guérin", "Noé Prigent"}
+
+
+def test_a_seat_declined_after_the_election_filled_them_all_calls_for_another_round(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 10, noé: 8})
+    assert not app.voting.election(election).needs_next
+    app.voting.withdraw_candidate(hugo)
+    row = app.voting.election(election)
+    assert (row.vacant, row.needs_next) == (1, True)
+    hold_round(board, clock, election, {noé: 9})
+    app.voting.close_election(election)
+    assert sitting_people(board, election) == {"Léa Guérin", "Noé Prigent"}
+
+
+def test_the_minutes_tell_that_a_seat_was_declined(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, rounds=1)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 10, noé: 8})
+    app.voting.withdraw_candidate(hugo)
+    app.voting.close_election(election)
+    text = minutes_text(board)
+    assert "Candidats : M. Hugo Delmas, Mme Léa Guérin et M. Noé Prigent." in text
+    assert "| M. Hugo Delmas | 12 | élu |" in text
+    assert "M. Hugo Delmas, élu, renonce à son siège.\n\nMme Léa Guérin est **élue**. Un siège reste vacant." in text
+
+
+def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, rounds=3)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+    hold_round(board, clock, election, {léa: 8, noé: 7})
+    app.voting.withdraw_candidate(léa)
+    app.voting.withdraw_candidate(hugo)
+    hold_round(board, clock, election, {noé: 9})
+    text = minutes_text(board)
+    second, third = text.index("**Deuxième tour**"), text.index("**Troisième tour**")
+    for sentence in ("M. Hugo Delmas, élu, renonce à son siège.", "Mme Léa Guérin, élue, renonce à son siège."):
+        assert second < text.index(sentence) < third
+    assert "M. Noé Prigent est **élu**. Un siège reste vacant." in text
+    assert "est **élu**" not in text[:third]
+
+
+def test_the_minutes_say_that_candidates_withdrew_before_the_next_round(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+    app.voting.withdraw_candidate(léa)
+    hold_round(board, clock, election, {noé: 9})
+    text = minutes_text(board)
+    assert text.index("**Premier tour**") < text.index("Mme Léa Guérin retire sa candidature.")
+    assert text.index("Mme Léa Guérin retire sa candidature.") < text.index("**Deuxième tour**")
+
+
+def test_everybody_elected_may_decline(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1, rounds=1)
+    (hugo,) = stand(board, election, "Hugo")
+    hold_round(board, clock, election, {hugo: 12})
+    app.voting.withdraw_candidate(hugo)
+    assert app.voting.close_election(election) == ()
+    assert "M. Hugo Delmas, élu, renonce à son siège.\n\nUn siège reste vacant." in minutes_text(board)
+    assert "Personne n’est élu." not in minutes_text(board)
+
+
+def test_an_election_ends_when_nobody_stands_for_the_seats_left(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+    app.voting.withdraw_candidate(léa)
+    app.voting.withdraw_candidate(noé)
+    row = app.voting.election(election)
+    assert (row.vacant, row.needs_next) == (1, False)
+    with pytest.raises(VoteStateError):
+        app.voting.open_round(election)
+    assert_undoable(app, lambda: app.voting.close_election(election))
+    assert sitting_people(board, election) == {"Hugo Delmas"}
+    text = minutes_text(board)
+    assert "Mme Léa Guérin et M. Noé Prigent retirent leur candidature." in text
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in text
+
+
+def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purpose(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 7})
+    with pytest.raises(VoteStateError):
+        app.voting.close_election(election)
+    assert_undoable(app, lambda: app.voting.close_election(election, leaves_vacant=True))
+    assert not app.voting.election(election).needs_next
+    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
+
+
+def test_an_election_that_elected_nobody_ends_with_all_its_seats_vacant(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 7, léa: 6})
+    assert app.voting.close_election(election, leaves_vacant=True) == ()
+    assert "Personne n’est élu. 2 sièges restent vacants." in minutes_text(board)
+
+
+def test_leaving_seats_vacant_does_not_replace_the_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    stand(board, election, "Hugo")
+    with pytest.raises(VoteStateError):
+        app.voting.close_election(election, leaves_vacant=True)
+    app.voting.open_round(election)
+    with pytest.raises(VoteStateError):
+        app.voting.close_election(election, leaves_vacant=True)
+
+
+def reopened(app: Application, election: int) -> None:
+    """As a file has it in which the sitting closed before its election was ended."""
+    with app.store.write("Before") as unit:
+        unit.get(Election, election).is_closed = False
+        for candidate in unit.session.scalars(select(Candidate).where(Candidate.mandate_id.is_not(None))):
+            mandate, candidate.mandate_id = unit.get(Mandate, candidate.mandate_id or 0), None
+            unit.session.flush()
+            unit.delete(mandate)
+
+
+def seal(app: Application, meeting: int) -> None:
+    body = generate_minutes(app, meeting)
+    app.meetings.save_minutes(
+        SaveMinutes(meeting_id=meeting, body=body, chaired_by="Alix Renard", secretary="Léa Guérin")
+    )
+    app.minute_book.sign(meeting)
+    app.minute_book.approve(meeting)
+    app.minute_book.seal(meeting)
+
+
+def test_closing_the_sitting_ends_the_election_that_was_voted(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    voted = add_election(board, seats=1)
+    waiting = add_election(board, app.voting.election(voted).body_id)
+    (hugo,) = stand(board, voted, "Hugo")
+    stand(board, waiting, "Noé")
+    hold_round(board, clock, voted, {hugo: 17})
+    assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
+    assert app.voting.election(voted).is_closed
+    assert sitting_people(board, voted) == {"Hugo Delmas"}
+    assert not app.voting.election(waiting).is_closed
+    app.undo()
+    assert not app.voting.election(voted).is_closed
+    assert sitting_people(board, voted) == set()
+
+
+def test_closing_the_sitting_leaves_the_seats_of_a_round_that_was_not_held_vacant(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 5})
+    assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
+    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
+
+
+def test_the_sitting_does_not_close_while_somebody_elected_cannot_take_the_seat(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1)
+    (hugo,) = stand(board, election, "Hugo")
+    body = app.voting.election(election).body_id
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=date(2027, 1, 1)))
+    hold_round(board, clock, election, {hugo: 17})
+    with pytest.raises(SeatNotAllowedError):
+        app.live_meeting.close_meeting(board.meeting)
+    assert app.live_meeting.detail(board.meeting).closed_at is None
+    app.voting.withdraw_candidate(hugo)
+    app.live_meeting.close_meeting(board.meeting)
+
+
+def test_an_election_is_still_ended_after_the_sitting_and_the_minutes_ask_for_it(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 10})
+    app.live_meeting.close_meeting(board.meeting)
+    reopened(app, election)
+    asked = ("the end of the election “{title}”, which was voted", {"title": "Bureau"})
+    assert asked in app.minutes.missing_content(board.meeting)
+    assert_undoable(app, lambda: app.voting.withdraw_candidate(léa))
+    assert_undoable(app, lambda: app.voting.close_election(election))
+    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert asked not in app.minutes.missing_content(board.meeting)
+
+
+def test_after_an_election_the_minutes_ask_for_the_end_of_mandates_and_what_the_prefecture_will(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 10})
+    app.live_meeting.close_meeting(board.meeting)
+
+    def asked() -> set[str]:
+        return {check.reason[0] for check in app.minutes.checks(board.meeting) if not check.is_met}
+
+    assert {"the end of the mandates", "profession, address and nationality of those elected"} <= asked()
+    with pytest.raises(UserError):
+        app.minutes.set_mandate_end(election, HELD_ON)
+    ends_on = HELD_ON.replace(year=2030)
+    assert_undoable(app, lambda: app.minutes.set_mandate_end(election, ends_on))
+    assert "the end of the mandates" not in asked()
+    assert "17 juin 2030" in minutes_text(board)
+    body = app.voting.election(election).body_id
+    assert {mandate.planned_end_on for mandate in app.committees.mandates(body, HELD_ON)} == {ends_on}
+
+
+def test_an_election_that_was_not_voted_is_not_asked_for(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    stand(board, add_election(board), "Hugo")
+    app.live_meeting.close_meeting(board.meeting)
+    assert not any("election" in message for message, _values in app.minutes.missing_content(board.meeting))
+
+
+def test_sealed_minutes_keep_their_election_as_it_is(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1)
+    (hugo,) = stand(board, election, "Hugo")
+    hold_round(board, clock, election, {hugo: 17})
+    app.live_meeting.close_meeting(board.meeting)
+    reopened(app, election)
+    seal(app, board.meeting)
+    with pytest.raises(MeetingSealedError):
+        app.voting.close_election(election)
+    with pytest.raises(MeetingSealedError):
+        app.voting.withdraw_candidate(hugo)
+    assert app.minute_book.verify() is None
+
+
+def test_no_round_is_opened_after_the_sitting(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    stand(board, election, "Hugo")
+    app.live_meeting.close_meeting(board.meeting)
+    with pytest.raises(MeetingEndedError):
+        app.voting.open_round(election)
+
+
+def test_a_round_is_closed_although_its_voters_left_while_the_tellers_counted(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    (hugo,) = stand(board, election, "Hugo")
+    round_ = app.voting.open_round(election)
+    for party_id in list(board.people.values())[5:17]:
+        clock.instant += timedelta(minutes=1)
+        app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=party_id))
+    count(board, round_, {hugo: 17})
+    assert len(app.voting.round_voters(round_)) == app.voting.close_round(round_).votes_present == 17
+    assert "pas pris part" not in minutes_text(board)
+
+
+def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    people = list(board.people.values())
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=people[16]))
+    clock.instant += timedelta(minutes=1)
+    election = add_election(board)
+    (hugo,) = stand(board, election, "Hugo")
+    round_ = app.voting.open_round(election)
+    count(board, round_, {hugo: 16}, ballots=16)
+    clock.instant += timedelta(minutes=1)
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=board.meeting, party_id=people[16]))
+    for party_id in people[5:8]:
+        clock.instant += timedelta(minutes=1)
+        app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=party_id))
+    assert app.voting.close_round(round_).votes_present == 16
+    assert "pas pris part" not in minutes_text(board)
+
+
+@pytest.mark.parametrize(
+    ("since", "until", "advice"),
+    [
+        (HELD_ON, None, "corrigez ses dates"),
+        (date(2027, 1, 1), None, "terminez ce mandat"),
+        (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
+    ],
+)
+def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
+    app: Application, clock: FixedClock, since: date, until: date | None, advice: str
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1)
+    body, person = app.voting.election(election).body_id, board.people["Hugo"]
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=person, starts_on=since, planned_end_on=until))
+    (hugo,) = stand(board, election, "Hugo")
+    warned = format_reasons(app.voting.election(election).candidates[0].warnings)
+    hold_round(board, clock, election, {hugo: 17})
+    if advice:
+        assert advice in warned
+        with pytest.raises(SeatNotAllowedError, match=advice):
+            app.voting.close_election(election)
+    else:
+        assert "mandat" not in warned
+        assert app.voting.close_election(election)
+
+
+def test_no_other_round_is_called_for_once_a_seat_is_left_vacant(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
+    hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+    app.voting.close_election(election, leaves_vacant=True)
+    row = app.voting.election(election)
+    for text in (minutes_text(board), " ".join(format_round_explanation(row.round_rows[-1], row))):
+        assert "1 sur 2." in text
+        assert "un autre tour" not in text
+
+
+def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    vote = app.voting.save_resolution(SaveResolution(meeting_id=board.meeting, title="Motion", text="Merci."))
+    app.voting.open_vote(vote)
+    app.voting.record_counts(RecordCounts(resolution_id=vote, counts=(GroupTally(tally=VoteTally(for_count=17)),)))
+    app.voting.proclaim(vote)
+    proclaimed = app.history()[0].id
+    clock.instant += timedelta(minutes=5)
+    app.live_meeting.close_meeting(board.meeting)
+    with pytest.raises(UserError, match="séance est levée"):
+        app.undo(proclaimed)
+    app.undo()
+    app.undo(proclaimed)
+
+
+@pytest.mark.parametrize("votes", [12, 3], ids=["elected", "nobody elected"])
+def test_no_undoing_leaves_a_round_open_in_a_closed_sitting(app: Application, clock: FixedClock, votes: int) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: votes, léa: votes})
+    counted = app.history()[0].id
+    app.live_meeting.close_meeting(board.meeting)
+    with pytest.raises(UserError):
+        app.undo(counted)
+    app.undo()
+    app.undo(counted)

@@ -1,0 +1,353 @@
+"""The sentences of the interview, the passages that fill them, and what real statutes make of a count."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.core.errors import ValidationError
+from secretariat.core.i18n import set_language
+from secretariat.features.association.rules import MeetingKind, Statutes, Territory, clamp_quorum, resolve_statutes
+from secretariat.features.meetings.rules import (
+    Voter,
+    build_electoral_roll,
+    compute_convocation_deadline,
+    compute_quorum_figures,
+    compute_roll_reference_date,
+)
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rules.answers_from_saved_rules import build_answer
+from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
+from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.text import explain_sending_deadline, format_sending_deadline
+from secretariat.features.meetings.voting.queries import build_majority_rule
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityBaseTotals,
+    VoteTally,
+    decide_by_majority,
+)
+from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
+from tests.helpers.statutes_pdf import PAGES
+
+AGO, AGE = MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY
+DAY = date(2027, 6, 17)
+
+
+@pytest.fixture(autouse=True)
+def _french() -> None:
+    set_language("fr")
+
+
+def rules_of(text: str, kind: MeetingKind = AGO) -> Statutes:
+    return resolve_statutes(
+        [rule for answer in parse_answers(TEXTS.get(text, text)) for rule in answer.iter_rule_commands()], kind, DAY
+    )
+
+
+def voters(count: int) -> list[Voter]:
+    return [
+        Voter(membership_id=at, party_id=at, number="", name="", sort_key="", category="", is_voting_category=True)
+        for at in range(count)
+    ]
+
+
+def needed(rules: Statutes, count: int) -> int | None:
+    return compute_quorum_figures(
+        build_electoral_roll(voters(count), reference_on=DAY, requires_up_to_date=False), rules
+    ).threshold
+
+
+def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
+    assert len(QUESTIONS) == 20
+    assert len(INTERVIEW_RULE_KEYS) == sum(len(line.names) for question in QUESTIONS for line in question.lines)
+
+
+def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
+    for question in QUESTIONS:
+        for line in question.lines:
+            for key, blank in line.blanks.items():
+                assert len({blank.format_value(option) for option in blank.options}) == len(blank.options), (
+                    line.key,
+                    key,
+                )
+                for value in dict.fromkeys((*blank.options[:9], *blank.options[-4:])):
+                    filled = {name: other_blank.default for name, other_blank in line.blanks.items()} | {key: value}
+                    if "floor" in filled:
+                        filled |= {"floor": (None,), key: value}
+                    if key == "most":
+                        filled["least"] = (None,)
+                    command = AnswerQuestion(question=question.key, effective_on=SINCE, lines={line.key: filled})
+                    read = build_answer(question, list(command.iter_rule_commands()), DAY, command.board_values())
+                    assert line.format_sentence(read.lines[line.key]) == line.format_sentence(filled)
+
+
+def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
+    quorum = QUESTIONS_BY_KEY["quorum"]
+    stated, silent = (list(parse_answers(text)[5].iter_rule_commands()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
+    read = [build_answer(quorum, rows, DAY, {}) for rows in (stated, silent, [])]
+    assert [(bool(answer.lines), answer.since) for answer in read] == [(True, SINCE), (False, SINCE), (False, None)]
+    assert [resolve_statutes(rows, AGO, DAY).specifies("quorum") for rows in (stated, silent, [])] == [
+        True,
+        False,
+        False,
+    ]
+
+
+def test_a_later_silence_ends_an_earlier_rule() -> None:
+    rows = [
+        *parse_answers(TEXTS["S-02"])[9].iter_rule_commands(),
+        *parse_answers("", date(2026, 1, 1))[9].iter_rule_commands(),
+    ]
+    assert [resolve_statutes(rows, AGO, day).max_proxies for day in (date(2025, 12, 31), DAY)] == [5, None]
+
+
+def test_an_extraordinary_assembly_borrows_a_quorum_and_never_the_bounds_of_another() -> None:
+    ordinary = "quorum | 1 | le dixième au moins\nquorum.bounds | 1 | 10 ; 100"
+    assert needed(rules_of(ordinary, AGE), 20) == 10
+    assert needed(rules_of(f"{ordinary}\nextraordinary_quorum | 2 | le quart au moins", AGE), 20) == 5
+
+
+def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announced() -> None:
+    kept = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
+    assert (kept.max_proxies, kept.specifies("majority"), kept.specifies("quorum_floor")) == (2, True, False)
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "members", "expected", "with_proxies"),
+    [
+        ("S-01", AGE, 13, 9, False),
+        ("S-02", AGO, 101, 11, True),
+        ("S-02", AGE, 101, 26, False),
+        ("S-03", AGO, 60, 10, True),
+        ("S-03", AGO, 450, 45, True),
+        ("S-03", AGO, 2000, 100, True),
+        ("S-03", AGO, 15, 8, True),
+        ("S-03", AGE, 30, 15, True),
+        ("S-03", AGE, 60, 20, True),
+        ("S-03", AGE, 2000, 200, True),
+        ("S-04", AGE, 10, 7, True),
+        ("S-11", AGE, 90, 30, False),
+    ],
+)
+def test_the_quorums_of_real_statutes(
+    text: str, kind: MeetingKind, members: int, expected: int, with_proxies: bool
+) -> None:
+    rules = rules_of(text, kind)
+    assert (needed(rules, members), rules.quorum_counts_represented) == (expected, with_proxies)
+
+
+def test_the_quorums_of_a_dissolution_and_of_second_assemblies() -> None:
+    assert needed(rules_of("S-02", AGE).for_dissolution(), 500) == 251
+    assert needed(rules_of("S-02", AGE).for_second_meeting().for_dissolution(), 500) is None
+    assert needed(rules_of("S-03", AGE).for_second_meeting(), 60) == 10
+    assert needed(rules_of("S-03").for_second_meeting(), 60) is None
+    assert needed(rules_of("S-11", AGE).for_second_meeting(), 90) is None
+    assert needed(rules_of("S-04", AGE).for_second_meeting(), 10) == 7, "silence: the same quorum"
+
+
+def test_the_majorities_of_real_statutes() -> None:
+    of_present = build_majority_rule(rules_of("S-06", AGE))
+    assert (
+        decide_by_majority(VoteTally(for_count=7), of_present, MajorityBaseTotals(present=12, represented=8)).needed
+        == 7
+    )
+    consent = build_majority_rule(rules_of("S-08"))
+    assert decide_by_majority(
+        VoteTally(for_count=6, against_count=4, abstention_count=10), consent, MajorityBaseTotals()
+    ).is_adopted
+    assert not decide_by_majority(
+        VoteTally(for_count=6, against_count=5, abstention_count=9), consent, MajorityBaseTotals()
+    ).is_adopted
+    assert not decide_by_majority(VoteTally(for_count=4, abstention_count=16), consent, MajorityBaseTotals()).is_adopted
+    grave = rules_of("S-03", AGE)
+    assert (grave.for_statute_amendment().majority, grave.for_dissolution().majority) == (
+        Fraction(2, 3),
+        Fraction(3, 4),
+    )
+    assert rules_of("S-06").compute_secret_ballot_threshold(12) == 3
+
+
+@given(st.integers(0, 3000), st.integers(0, 3000), st.integers(1, 200), st.integers(0, 200), st.booleans())
+def test_a_bounded_quorum_stays_between_its_bounds(share: int, base: int, floor: int, more: int, halved: bool) -> None:
+    threshold = clamp_quorum(share, base, floor, floor + more, halved)
+    assert min(floor, (base + 1) // 2 if halved else floor) <= threshold <= floor + more
+    assert threshold == share or not floor <= share <= floor + more
+
+
+def test_months_are_those_of_the_calendar() -> None:
+    rules = rules_of("notice | 9 | 1 mois ; en jours calendaires")
+    last = [
+        compute_convocation_deadline(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))
+    ]
+    assert last == [date(2027, 5, 17), date(2027, 2, 28)]
+    assert compute_roll_reference_date(
+        rules_of("S-02"), held_on=DAY, convened_on=None, fixed_on=None, today=DAY
+    ) == date(2027, 5, 16)
+
+
+def test_legal_persons_and_those_who_stayed_away_may_have_no_vote() -> None:
+    first, second, third = voters(3)
+    roll = build_electoral_roll(
+        (replace(first, is_organisation=True), second, third),
+        reference_on=DAY,
+        requires_up_to_date=False,
+        organisations_vote=False,
+        attended={0, 1},
+    )
+    assert [voter.may_vote for voter in roll] == [False, True, False]
+    assert compute_quorum_figures(roll, Statutes()).base == 1
+
+
+def test_a_minimum_above_the_maximum_is_refused() -> None:
+    with pytest.raises(ValidationError, match="minimum"):
+        parse_answers("quorum.bounds | 1 | 50 ; 20")
+
+
+def test_each_question_finds_its_passage_and_reads_it() -> None:
+    sentences = split_statutes_sentences(PAGES)
+    passages = {
+        question.key: passage for question in QUESTIONS if (passage := find_statutes_passage(question, sentences))
+    }
+    read = {}
+    for key, excerpt in passages.items():
+        blanks = QUESTIONS_BY_KEY[key].main.blanks
+        read[key] = (
+            excerpt.article,
+            " ; ".join(blanks[name].format_value(value) for name, value in excerpt.blanks.items()),
+        )
+    assert {key: (article, " ".join(words.split())) for key, (article, words) in read.items()} == {
+        "convener": ("11", "le ou la secrétaire"),
+        "notice": ("11", "15 jours ; en jours francs"),
+        "voters": ("7", "les membres à jour de leur cotisation ; au jour de l’assemblée"),
+        "seniority": ("7", "6 mois"),
+        "votes": ("7", "une voix"),
+        "quorum": ("12", "le quart au moins ; membres à jour ; présents ou représentés"),
+        "second": ("12", "8 jours après au moins ; quel que soit le nombre de présents"),
+        "holder": ("13", "un autre membre"),
+        "cap": ("13", "3 pouvoirs"),
+        "majority": ("13", "la majorité ; suffrages exprimés"),
+        "secret": ("13", "du quart des présents"),
+        "extraordinary_quorum": ("18", "la moitié plus un ; membres ; présents en personne"),
+        "change": ("18", "la majorité des deux tiers ; membres présents ou représentés"),
+        "board": ("9", "Le conseil compte ; 11 membres au moins ; 16 au plus ; pour 3 ans ; par tiers"),
+        "board_meeting": ("10", "la moitié au moins"),
+        "vacancy": ("9", "est pourvu par le conseil"),
+    }, "the casting vote of the board is not taken for that of the assembly"
+    quorum = passages["quorum"]
+    assert quorum.page == 2
+    assert [quorum.text[start:end] for start, end in quorum.marks] == [
+        "le quart au moins",
+        "à jour de leur cotisation",
+        "présent ou représenté",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("key", "expected"),
+    [
+        ("convener", "le conseil d’administration"),
+        ("notice", "15 jours ; sans autre précision"),
+        ("quorum", "le dixième au moins ; membres ; présents ou représentés"),
+        ("second", "dans les 15 jours ; quel que soit le nombre de présents"),
+        ("majority", "la majorité ; membres présents ou représentés"),
+        ("extraordinary_quorum", "le quart au moins ; membres ; présents en personne"),
+    ],
+)
+def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(key: str, expected: str) -> None:
+    text = (
+        "Article 8 - Assemblée générale ordinaire\nLe conseil d’administration convoque l’assemblée. La convocation"
+        " part quinze jours avant l’assemblée. Un dixième des membres doit prendre part au vote ou être représenté."
+        " Sans quorum, on en convoque une autre dans les quinze jours, sans quorum. Il faut la majorité des membres"
+        " participants et représentés.\nArticle 16 - Modification des statuts\nUn quart des membres doit être présent."
+        " La seconde assemblée se tient huit jours plus tard au moins, sans quorum."
+    )
+    line, passage = (
+        QUESTIONS_BY_KEY[key].main,
+        find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text])),
+    )
+    assert passage is not None
+    filled = passage.fill_blanks(line, line.default_values() | ({"mode": ("clear",)} if key == "notice" else {}))
+    assert " ; ".join(words for words, name in line.iter_pieces(filled) if name).split() == expected.split()
+
+
+HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
+YES, NO = "est admis", "n’est pas admis"
+
+
+@pytest.mark.parametrize(
+    ("key", "text", "expected"),
+    [
+        ("notice", "La convocation part trois semaines avant.", {"delay": "21 jours"}),
+        ("second", "Une seconde assemblée se tient dans les deux semaines.", {"gap": "dans les 14 jours"}),
+        ("quorum", "Le quorum est du tiers des membres.", {"share": "le tiers au moins", "base": "membres"}),
+        ("quorum", "Le quorum se compte à partir des membres actifs à jour.", {"base": "membres à jour"}),
+        ("quorum", "Le quorum est du tiers des membres fondateurs.", {"share": "le tiers au moins"}),
+        ("advance", "Le vote par correspondance est interdit.", {"postal": NO}),
+        ("advance", "Il n’y a pas de vote par correspondance.", {"postal": NO}),
+        ("advance", "Nul ne peut voter en ligne.", {"online": NO}),
+        ("advance", "Le vote par correspondance est interdit, sauf pour les élections.", {}),
+        ("advance", "Les votes en ligne et par correspondance ne sont pas permis.", {"online": NO, "postal": NO}),
+        ("advance", "Le vote en ligne est admis, le vote par correspondance est exclu.", {"online": YES, "postal": NO}),
+        ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
+        ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
+        ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
+        ("secret", HANDS, {"who": "de personne", "how": "au scrutin secret"}),
+        ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
+        ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
+        (
+            "secret",
+            "On vote à main levée, excepté si le quart des présents s’y oppose.",
+            {"who": "du quart des présents"},
+        ),
+        ("secret", "On vote à main levée, excepté pour exclure un membre.", {}),
+    ],
+)
+def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
+    question = QUESTIONS_BY_KEY[key]
+    passage = find_statutes_passage(question, split_statutes_sentences([f"Article 8 - Votes\n{text}"]))
+    assert passage is not None
+    assert expected == {
+        name: " ".join(question.line(line).blanks[name].format_value(value).split())
+        for line, filled in {question.main.key: passage.blanks, **passage.added}.items()
+        for name, value in filled.items()
+    }
+
+
+def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
+    statutes = rules_of("notice | 8 | 15 jours ; sans autre précision", AGO)
+    limit = compute_convocation_deadline(DAY, statutes, Territory.METROPOLE, SINCE)
+    sentence = " ".join(format_sending_deadline(limit, DAY).split())
+    assert sentence == "Quinze jours (plus un jour par prudence) avant le 17 juin : dernier envoi le mardi 1er juin."
+    assert explain_sending_deadline(limit, DAY)[1].startswith("Par prudence")
+
+
+@given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))
+def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
+    passage = find_statutes_passage(QUESTIONS_BY_KEY["voters"], split_statutes_sentences(pages))
+    assert passage is None or all(0 <= start < end <= len(passage.text) for start, end in passage.marks)
+
+
+def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> None:
+    text = "Article 8\nChaque candidat est approuvé à la majorité simple.\nLe président est élu à la majorité."
+    assert find_statutes_passage(QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text])) is None
+    for rule in ("Il faut plus de pour que de contre.", "Décisions et élections se font à la majorité simple."):
+        passage = find_statutes_passage(
+            QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text, f"Article 16\n{rule}"])
+        )
+        assert passage is not None
+        assert (passage.article, passage.blanks) == ("16", {"share": (None, True)})
+
+
+def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_elses() -> None:
+    text = (
+        "Article 8\nLe conseil compte de 3 à 25 membres. Le conseil choisit un bureau, élu pour deux ans. "
+        "Les administrateurs sont adhérents depuis trois ans. Les administrateurs sont élus pour un an."
+    )
+    passage = find_statutes_passage(QUESTIONS_BY_KEY["board"], split_statutes_sentences([text]))
+    assert passage is not None
+    assert passage.blanks == {"board": (True,), "least": (3,), "most": (25,), "term": (12,)}

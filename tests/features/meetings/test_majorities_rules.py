@@ -1,0 +1,179 @@
+"""What a count decides, by each base of AG-24, exactly."""
+
+from __future__ import annotations
+
+import ast
+from fractions import Fraction
+from pathlib import Path
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.features.association.rules import MajorityBase
+from secretariat.features.meetings.voting import rules
+from secretariat.features.meetings.voting.rules import college_weighting
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityBaseTotals,
+    MajorityRule,
+    Verdict,
+    VoteTally,
+    compute_votes_needed,
+    decide_by_majority,
+)
+
+HALF, TWO_THIRDS = Fraction(1, 2), Fraction(2, 3)
+# TV-AG-06: 184 on the roll, 120 present and represented of whom 104 present, 116 took part.
+BALLOT = VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)
+ROOM = MajorityBaseTotals(present=104, represented=16, roll=184)
+
+
+@pytest.mark.parametrize(
+    ("base", "size", "half", "by_half", "two_thirds", "by_two_thirds"),
+    [
+        (MajorityBase.EXPRESSED, 97, 49, True, 65, False),
+        (MajorityBase.BALLOTS, 104, 53, True, 70, False),
+        (MajorityBase.VOTERS, 116, 59, False, 78, False),
+        (MajorityBase.PRESENT_AND_REPRESENTED, 120, 61, False, 80, False),
+        (MajorityBase.PRESENT, 104, 53, True, 70, False),
+        (MajorityBase.ROLL, 184, 93, False, 123, False),
+    ],
+)
+def test_the_same_ballot_by_each_base(
+    base: MajorityBase, size: int, half: int, by_half: bool, two_thirds: int, by_two_thirds: bool
+) -> None:
+    absolute = decide_by_majority(BALLOT, MajorityRule(base=base, fraction=HALF), ROOM)
+    qualified = decide_by_majority(BALLOT, MajorityRule(base=base, fraction=TWO_THIRDS, is_strict=False), ROOM)
+    assert (absolute.base_count, absolute.needed, absolute.is_adopted) == (size, half, by_half)
+    assert (qualified.base_count, qualified.needed, qualified.is_adopted) == (size, two_thirds, by_two_thirds)
+
+
+def test_a_simple_majority_asks_for_more_for_than_against() -> None:
+    outcome = decide_by_majority(BALLOT, MajorityRule(fraction=None), ROOM)
+    assert outcome.is_adopted
+    assert (outcome.needed, outcome.base_count) == (49, 97)
+    assert not decide_by_majority(
+        VoteTally(for_count=40, against_count=41), MajorityRule(fraction=None), ROOM
+    ).is_adopted
+
+
+def test_a_tie_is_a_rejection_even_when_half_is_enough() -> None:
+    tie = VoteTally(for_count=8, against_count=8)
+    for rule in (MajorityRule(), MajorityRule(fraction=None), MajorityRule(is_strict=False)):
+        outcome = decide_by_majority(tie, rule, MajorityBaseTotals())
+        assert not outcome.is_adopted
+        assert outcome.verdict is Verdict.TIE
+        assert not outcome.awaits_casting
+
+
+def test_the_chair_decides_a_tie_only_where_the_statutes_say_so() -> None:
+    tie = VoteTally(for_count=8, against_count=8, abstention_count=1)
+    assert not decide_by_majority(tie, MajorityRule(), MajorityBaseTotals(), BallotChoice.FOR).is_adopted
+    rule = MajorityRule(has_casting_vote=True)
+    assert decide_by_majority(tie, rule, MajorityBaseTotals()).awaits_casting
+    assert decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.FOR).verdict is Verdict.CASTING_FOR
+    assert decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.FOR).is_adopted
+    assert not decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.AGAINST).is_adopted
+
+
+def test_the_chair_does_not_make_up_for_votes_that_a_wider_base_lacks() -> None:
+    tie = VoteTally(for_count=8, against_count=8, abstention_count=4)
+    rule = MajorityRule(base=MajorityBase.VOTERS, has_casting_vote=True)
+    outcome = decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.FOR)
+    assert not outcome.is_adopted
+    assert not outcome.awaits_casting
+
+
+def test_unanimity_bears_abstentions_where_only_votes_cast_count() -> None:
+    rule = MajorityRule(fraction=Fraction(1), is_strict=False)
+    assert decide_by_majority(VoteTally(for_count=9, abstention_count=1), rule, MajorityBaseTotals()).is_adopted
+    assert not decide_by_majority(VoteTally(for_count=9, against_count=1), rule, MajorityBaseTotals()).is_adopted
+    assert not decide_by_majority(VoteTally(for_count=9, abstention_count=1), rule, MajorityBaseTotals()).is_unanimous
+    assert decide_by_majority(VoteTally(for_count=9), rule, MajorityBaseTotals()).is_unanimous
+
+
+def test_nothing_is_adopted_when_nobody_votes() -> None:
+    for base in MajorityBase:
+        outcome = decide_by_majority(
+            VoteTally(abstention_count=3),
+            MajorityRule(base=base, is_strict=False),
+            MajorityBaseTotals(present=3, roll=3),
+        )
+        assert outcome.verdict is Verdict.NOBODY
+        assert not outcome.is_adopted
+
+
+def test_votes_are_never_negative() -> None:
+    with pytest.raises(ValueError, match="from zero up"):
+        VoteTally(for_count=-1)
+
+
+counts = st.integers(0, 300)
+
+
+def test_casting_vote_does_not_override_a_blocking_opposition() -> None:
+    rule = MajorityRule(fraction=Fraction(1, 10), base=MajorityBase.CONSENT, is_strict=False, has_casting_vote=True)
+    tie, bases = VoteTally(for_count=1, against_count=1), MajorityBaseTotals(present=2, represented=0, roll=2)
+    assert not decide_by_majority(tie, rule, bases, BallotChoice.FOR).is_adopted
+    assert not decide_by_majority(tie, rule, bases).awaits_casting
+
+
+tallies = st.builds(
+    VoteTally, for_count=counts, against_count=counts, abstention_count=counts, blank_count=counts, null_count=counts
+)
+fractions = st.one_of(st.none(), st.fractions(min_value=Fraction(1, 10), max_value=1, max_denominator=12))
+majority_rules = st.builds(
+    MajorityRule,
+    fraction=fractions,
+    base=st.sampled_from(MajorityBase),
+    is_strict=st.booleans(),
+    has_casting_vote=st.booleans(),
+)
+
+
+@given(tallies, majority_rules, st.sampled_from((None, BallotChoice.FOR, BallotChoice.AGAINST)), st.integers(0, 400))
+def test_one_more_vote_for_never_turns_adopted_into_rejected(
+    tally: VoteTally, rule: MajorityRule, casting: BallotChoice | None, absent: int
+) -> None:
+    bases = MajorityBaseTotals(present=tally.total + 1, represented=absent, roll=tally.total + 1 + absent)
+    if decide_by_majority(tally, rule, bases, casting).is_adopted:
+        assert decide_by_majority(tally.with_added_votes(BallotChoice.FOR, 1), rule, bases, casting).is_adopted
+
+
+@given(tallies, tallies)
+def test_tallies_add_up(one: VoteTally, two: VoteTally) -> None:
+    assert (one + two).total == one.total + two.total
+    assert one.expressed <= one.total
+    assert VoteTally.from_json(one.to_json()) == one
+
+
+@given(st.integers(0, 5_000), st.fractions(min_value=Fraction(1, 9), max_value=1, max_denominator=9), st.booleans())
+def test_what_is_needed_is_the_least_number_that_is_enough(base: int, fraction: Fraction, is_strict: bool) -> None:
+    def is_enough(votes: int) -> bool:
+        return votes > base * fraction if is_strict else votes >= base * fraction
+
+    needed = compute_votes_needed(base, fraction, is_strict)
+    assert is_enough(needed)
+    assert needed == 1 or not is_enough(needed - 1)
+
+
+def test_the_rules_of_votes_know_no_float() -> None:
+    modules = sorted(Path(rules.__file__).parent.glob("*.py"))
+    assert len(modules) > 5
+    for module in modules:
+        for node in ast.walk(ast.parse(module.read_text(encoding="utf-8"))):
+            assert not (isinstance(node, ast.Constant) and isinstance(node.value, float)), module
+            assert not (isinstance(node, ast.Name) and node.id == "float"), module
+            assert not (isinstance(node, ast.BinOp) and isinstance(node.op, ast.Div)), module
+            is_division = isinstance(node, ast.AugAssign) and isinstance(node.op, ast.Div)
+            assert not is_division or module == Path(college_weighting.__file__), module  # of one fraction by another
+
+
+@given(st.integers(0, 200), st.integers(0, 200))
+def test_the_votes_that_are_said_to_be_needed_of_those_cast_suffice_and_one_less_does_not(yes: int, no: int) -> None:
+    rule, cast = MajorityRule(fraction=None), yes + no + 1
+    needed = decide_by_majority(VoteTally(for_count=yes, against_count=no + 1), rule, ROOM).needed
+    for votes in (needed, needed - 1):
+        outcome = decide_by_majority(VoteTally(for_count=votes, against_count=cast - votes), rule, ROOM)
+        assert outcome.is_adopted == (votes == needed) == (votes > cast - votes)

@@ -1,0 +1,149 @@
+"""The papers around a sitting: attendance sheet, list of decisions, certified extract, voting papers and ballots."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.minutes.service import NoSuchResolutionError
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.meetings_sample import prepare
+from tests.helpers.services.minutes_generation import flat, held
+
+
+def test_the_attendance_sheet_to_sign_has_pouvoirs_at_the_line_of_their_holder(app: Application) -> None:
+    sample = prepare(app)
+    members = sample.members
+    app.proxies.record(
+        RecordProxy(meeting_id=sample.meeting_id, giver_id=members["Perdue"], holder_id=members["Abeille"])
+    )
+    sheet = app.minutes.attendance_sheet(sample.meeting_id)
+    rows = {row.name: row for row in sheet.rows}
+    assert (rows["Abeille Data"].detail, rows["Abeille Data"].proxies, rows["Abeille Data"].votes) == (
+        "Claire Aubert",
+        "Pouvoir de Société Perdue",
+        "2",
+    )
+    assert rows["Société Perdue"].note == "représenté par Abeille Data"
+    assert "L’Amie du numérique" not in rows
+    assert dict(sheet.totals)["Voix"] == ""
+
+
+def test_the_attendance_sheet_of_a_held_meeting_is_filled_in_and_certified(app: Application, clock: FixedClock) -> None:
+    sample = prepare(app)
+    meeting, members = sample.meeting_id, sample.members
+    app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"], holder_id=members["Abeille"]))
+    clock.instant = at(18, 2)
+    app.live_meeting.check_in(
+        MeetingCheckIn(meeting_id=meeting, party_id=members["Tramontane"], mode=ParticipationMode.REMOTE)
+    )
+    clock.instant = at(18, 30)
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members["Abeille"]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
+    clock.instant = at(20, 10)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members["Tramontane"]))
+    app.live_meeting.close_meeting(meeting)
+    sheet = app.minutes.attendance_sheet(meeting)
+    assert flat(sheet.certification) == (
+        "La présente feuille de présence, faisant apparaître 2 membres présents dont 1 à distance et un membre "
+        "représenté à l’ouverture de la séance, soit 3 voix sur 4, est certifiée exacte par les membres du bureau de "
+        "l’assemblée."
+    )
+    assert [value for _label, value in sheet.totals] == ["1", "1", "1", "3"]
+    assert [tuple(map(flat, line)) for line in sheet.connections] == [("Tramontane", "18 h 02", "20 h 10")]
+    remote = next(row for row in sheet.rows if row.name == "Tramontane")
+    assert flat(remote.note) == "à distance, 18 h 02 – 20 h 10"
+    file = io.BytesIO()
+    app.minutes.print_attendance_sheet(meeting, file)
+    text = flat(" ".join(texts(file.getvalue())))
+    assert "Extrait du journal des connexions" in text
+    assert "Pouvoir de Société Perdue" in text
+    assert "Présidente de séance" in text
+
+
+def test_the_list_of_decisions_fits_one_page(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    file = io.BytesIO()
+    assert app.minutes.print_decisions(meeting, file) == 1
+    text = flat(" ".join(texts(file.getvalue())))
+    for phrase in ("Relevé de décisions", "adoptée à l’unanimité", "2027-CA-06-01", "Envoyer le barème", "Léa Guérin"):
+        assert phrase in text, phrase
+
+
+def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    with app.store.write("Texts") as unit:
+        for resolution in unit.session.query(Resolution):
+            resolution.text = f"Texte entier de la résolution {resolution.number}."
+    file = io.BytesIO()
+    app.minute_book.print_extract(meeting, (2, 4), file, name="Inès Carlier", quality="La secrétaire")
+    text = flat(" ".join(texts(file.getvalue())))
+    for phrase in (
+        "Extrait du procès-verbal de la réunion du conseil d’administration",
+        "Deuxième résolution",
+        "Texte entier de la résolution 2.",
+        "adoptée par 15 voix pour et une contre",
+        "Quatrième résolution",
+        "Pour extrait certifié conforme",
+        "Fait à Clermont-Ferrand, le 17 juin 2027.",
+        "La secrétaire",
+        "Inès Carlier",
+    ):
+        assert phrase in text, phrase
+    assert "Première résolution" not in text
+    assert "résolution 3" not in text
+    with pytest.raises(NoSuchResolutionError):
+        app.minute_book.print_extract(meeting, (9,), io.BytesIO())
+    with pytest.raises(NoSuchResolutionError):
+        app.minute_book.print_extract(meeting, (), io.BytesIO())
+
+
+def test_voting_papers_are_one_a_voter_and_name_nobody(app: Application) -> None:
+    sample = prepare(app)
+    with app.store.write("A resolution") as unit:
+        unit.add(Resolution(meeting_id=sample.meeting_id, number=1, title="Comptes 2026", text="Approuvés."))
+    file = io.BytesIO()
+    assert app.minutes.print_resolution_ballots(sample.meeting_id, file) == 1
+    text = flat(" ".join(texts(file.getvalue())))
+    assert text.count("Première résolution : Comptes 2026") == 4
+    assert text.count("Ce bulletin vaut 1 voix.") == 4
+    assert text.count("Abstention") == 4
+    assert "Abeille" not in text
+    assert "Aubert" not in text
+
+
+def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
+    sample = prepare(app)
+    with app.store.write("An election") as unit:
+        from secretariat.features.meetings.models import Meeting
+
+        meeting = unit.get(Meeting, sample.meeting_id)
+        election = unit.add(
+            Election(
+                meeting_id=meeting.id,
+                body_id=meeting.body_id,
+                title="Élection de trois administrateurs",
+                seats=3,
+                kind=ElectionKind.SEVERAL,
+            )
+        )
+        for rank, name in enumerate(("Hélène Fournier", "Karim Khelifi", "Odette Roy", "Paul Œuvrard"), start=1):
+            unit.add(Candidate(election_id=election.id, name=name, organisation="Abeille Data", position=rank))
+        unit.session.query(Candidate).filter_by(name="Odette Roy").one().elected_in = 1
+        election_id = election.id
+    file = io.BytesIO()
+    app.minutes.print_ballots(election_id, file)
+    text = flat(" ".join(texts(file.getvalue())))
+    assert text.count("2 sièges à pourvoir · au plus 2 noms · 1 voix") == 4
+    assert text.count("Karim Khelifi, Abeille Data") == 4
+    assert "Odette Roy" not in text
+    assert "Un bulletin portant plus de 2 noms est nul" in text

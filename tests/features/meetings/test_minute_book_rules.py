@@ -1,0 +1,140 @@
+"""The steps of minutes, and the chain of seals: every change of a link is found."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.features.meetings.minute_book.rules import (
+    ChainLink,
+    SealKind,
+    compute_chain_fingerprint,
+    find_first_broken_link,
+    next_minutes_state,
+    to_canonical_json,
+)
+from secretariat.features.meetings.minute_book.rules.amended_articles import parse_article_numbers
+from secretariat.features.meetings.minute_book.rules.printed_fingerprints import (
+    FingerprintEvidence,
+    NoFingerprintError,
+    extract_fingerprints,
+    format_fingerprint_citation,
+    format_fingerprint_footer,
+    parse_typed_fingerprint,
+)
+from secretariat.features.meetings.rules import MinutesState
+
+
+def test_minutes_are_signed_then_approved_where_the_statutes_ask_for_it_then_sealed() -> None:
+    signed, approved, sealed = MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED
+    assert [next_minutes_state(state, asks_approval=True) for state in MinutesState] == [
+        signed,
+        signed,
+        approved,
+        sealed,
+        None,
+    ]
+    assert [next_minutes_state(state, asks_approval=False) for state in MinutesState] == [
+        signed,
+        signed,
+        sealed,
+        sealed,
+        None,
+    ]
+
+
+@given(st.binary(min_size=32, max_size=32), st.sampled_from((" ", "\r\n", "\n> ", "\u00a0")))
+def test_a_fingerprint_is_found_again_however_its_lines_were_broken(digest: bytes, space: str) -> None:
+    fingerprint = digest.hex()
+    page = f"Page 1 sur 2 {format_fingerprint_footer('PV', fingerprint)}"
+    assert extract_fingerprints(page) == [FingerprintEvidence(fingerprint=fingerprint, page=page)]
+    quoted = format_fingerprint_citation("Signé le 24/06/2027", fingerprint).replace(" ", space)
+    assert extract_fingerprints(f"20270624 Bonjour, {quoted} 12345678") == [
+        FingerprintEvidence(fingerprint=fingerprint)
+    ]
+    assert parse_typed_fingerprint(quoted.upper()).fingerprint == fingerprint
+    assert extract_fingerprints(f"https://visio.example/{fingerprint}") == []
+
+
+@pytest.mark.parametrize("text", ["", "0123 4567 89ab cde", "0123456789abcdeg", "0" * 65])
+def test_too_few_or_other_signs_are_no_fingerprint(text: str) -> None:
+    with pytest.raises(NoFingerprintError):
+        parse_typed_fingerprint(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "articles"),
+    [
+        ("Modification de l’article 12 des statuts", ("12",)),
+        ("Les articles 9, 10 et 12 bis sont ainsi rédigés ; l’art. 9 entre en vigueur.", ("9", "10", "12 bis")),
+        ("Vu l’article 5 de la loi de 1901, l’article 1er et l’article 14.2 sont modifiés.", ("1", "14.2")),
+        ("L’article 3 du règlement intérieur", ()),
+        ("Une part 12 fois plus grande", ()),
+    ],
+)
+def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: str, articles: tuple[str, ...]) -> None:
+    assert parse_article_numbers(text) == articles
+
+
+def chain(count: int) -> tuple[ChainLink, ...]:
+    links: list[ChainLink] = []
+    previous, previous_pdf = "", ""
+    for number in range(1, count + 1):
+        facts = {"minutes": {"body": f"Texte {number}"}, "movement": [{"id": number, "at": "15 h"}]}
+        stated = {"number": number, "meeting_id": number, "title": f"Réunion {number}"}
+        content = to_canonical_json({**stated, "previous_pdf": previous_pdf, "facts": facts})
+        pdf = f"pdf{number}"
+        link = ChainLink(
+            number=number,
+            kind=SealKind.MINUTES,
+            meeting=f"Réunion {number}",
+            content=content,
+            previous=previous,
+            fingerprint=compute_chain_fingerprint(previous, content),
+            pdf_digest=pdf,
+            pdf_found=pdf,
+            stated=stated,
+            facts=facts,
+            is_marked=True,
+        )
+        links.append(link)
+        previous, previous_pdf = link.fingerprint, pdf
+    return tuple(links)
+
+
+def test_a_whole_chain_holds_with_columns_that_came_later() -> None:
+    links = chain(3)
+    assert find_first_broken_link(links, 3) is None
+    assert links[0].facts is not None
+    later = replace(links[0], facts={**links[0].facts, "new_table": [1], "minutes": {"body": "Texte 1", "new": None}})
+    assert find_first_broken_link((later, *links[1:]), 3) is None
+    assert find_first_broken_link((), 0) is None
+
+
+@given(st.integers(min_value=1, max_value=6), st.data())
+def test_one_character_changed_anywhere_is_found_at_its_link(count: int, data: st.DataObject) -> None:
+    links = list(chain(count))
+    at = data.draw(st.integers(min_value=0, max_value=count - 1))
+    name = data.draw(st.sampled_from(("content", "fingerprint", "previous", "pdf_found", "pdf_digest")))
+    text = getattr(links[at], name) or "x"
+    position = data.draw(st.integers(min_value=0, max_value=len(text) - 1))
+    changed = text[:position] + chr(ord(text[position]) ^ 1) + text[position + 1 :]
+    links[at] = replace(links[at], **{name: changed})  # type: ignore[arg-type]
+    broken = find_first_broken_link(links, count)
+    assert broken is not None
+    assert broken.number == at + 1
+
+
+@pytest.mark.parametrize("gone", [1, 2, 3])
+def test_a_link_taken_out_is_named(gone: int) -> None:
+    broken = find_first_broken_link([link for link in chain(3) if link.number != gone], 3)
+    assert broken is not None
+    assert broken.number == gone
+    assert str(gone) in str(broken)
+
+
+def test_the_same_facts_make_the_same_text() -> None:
+    assert to_canonical_json({"b": 1, "a": "é"}) == to_canonical_json({"a": "é", "b": 1}) == '{"a":"é","b":1}'

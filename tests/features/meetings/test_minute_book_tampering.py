@@ -1,0 +1,240 @@
+"""MEETINGS-14: whoever writes a sealed minute and the whole chain again is found out by any paper that left before."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import time
+from pathlib import Path
+
+import pypdf
+import pytest
+
+from secretariat.application import Application
+from secretariat.bootstrap import open_association
+from secretariat.core.clock import FixedClock
+from secretariat.core.sandbox import reuse_sandbox_processes
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.attachments import store_attachment
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.features.meetings.minute_book.models import Seal
+from secretariat.features.meetings.minute_book.queries import find_last_seal
+from secretariat.features.meetings.minute_book.rules import SealKind, compute_chain_fingerprint, to_canonical_json
+from secretariat.features.meetings.minute_book.rules.printed_fingerprints import NoFingerprintError
+from secretariat.features.meetings.minutes.commands import AddAnnex
+from secretariat.formats.rfc3161_timestamp_reader import read_stamp
+from secretariat.formats.table_types import UnreadableFileError
+from tests.helpers.minute_book import forge_minute_book, seal_in_legacy_format, seal_minutes, send_minutes
+from tests.helpers.services.after_the_assembly import held, next_assembly
+from tests.helpers.services.minute_book import change
+
+
+@pytest.fixture
+def target(empty_file: Path, tmp_path: Path) -> Iterator[str]:
+    """Use an SQLite file only, so that tests can tamper with it."""
+    with reuse_sandbox_processes():
+        yield str(shutil.copy(empty_file, tmp_path / "test.secretariat"))
+
+
+def later_minutes(app: Application) -> int:
+    """Those of a bureau that met the same evening."""
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    app.minute_book.sign(meeting, is_held=True)
+    return meeting
+
+
+def that_leave(app: Application, meeting: int, following: int, folder: Path) -> list[Path | str]:
+    """Write an extract, printed convocations and an e-mail draft; return their paths."""
+    folder.mkdir()
+    app.minute_book.print_extract(meeting, (1,), folder / "extrait.pdf")
+    app.print_convocations(app.meetings.detail(following).reference, folder / "convocations.pdf")
+    mailing = send_minutes(app, app.meetings.convocation_letters(following), count=1)
+    return [folder / "extrait.pdf", folder / "convocations.pdf", *app.write_drafts(mailing, folder)]
+
+
+def disagreeing(app: Application, documents: list[Path | str]) -> list[Path | str]:
+    testimonies = [
+        testimony
+        for testimony in app.minute_book.verify_against(documents).evidence_checks
+        if not testimony.is_workstation
+    ]
+    return [document for document, testimony in zip(documents, testimonies, strict=True) if not testimony.agrees]
+
+
+def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_signed_or_sealed(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    meeting = held(app, clock)
+    signed, following = app.minute_book.sign(meeting), next_assembly(app)
+    app.minute_book.print_minutes(meeting, tmp_path / "signé.pdf")
+    (mail,) = app.write_drafts(
+        send_minutes(app, app.minute_book.build_minutes_letters(meeting), count=1), tmp_path / "PV"
+    )
+    answer = tmp_path / "réponse.eml"
+    answer.write_text(
+        f"Subject: Re: PV\nContent-Type: text/plain; charset=utf-8\n\nMerci.\n> {signed.citation}\n", "utf-8"
+    )
+    documents: list[Path | str] = [tmp_path / "signé.pdf", mail, answer, signed.fingerprint[:16]]
+    documents += that_leave(app, meeting, following, tmp_path / "a")
+    later = later_minutes(app)
+    app.minute_book.print_minutes(later, tmp_path / "suivant.pdf")
+    sealed = [seal_minutes(app, meeting_id) for meeting_id in (meeting, later)]
+    app.minute_book.print_minute_book(tmp_path / "registre.pdf")
+    documents += [tmp_path / "suivant.pdf", tmp_path / "registre.pdf", *(entry.fingerprint for entry in sealed)]
+    documents += that_leave(app, meeting, following, tmp_path / "b")
+    assert app.minute_book.verify_against(documents).faults == ()
+    forge_minute_book(app, meeting)
+    assert app.minute_book.verify() is None, "the file agrees with itself"
+    assert disagreeing(app, documents) == documents
+
+
+def test_a_seat_that_only_opened_the_file_finds_it_out(
+    app: Application, clock: FixedClock, target: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+
+    def check_from_other_workstation() -> tuple[str, ...]:
+        with monkeypatch.context() as patch:
+            patch.setenv("SECRETARIAT_HOME", str(tmp_path / "treasurer"))
+            other = open_association(target, Settings(), clock=clock)
+            try:
+                return other.minute_book.verify_against().faults
+            finally:
+                other.close_without_backup()
+
+    assert check_from_other_workstation() == ()
+    forge_minute_book(app, meeting)
+    for _again in range(2):
+        (fault,) = check_from_other_workstation()
+        assert "Cet ordinateur a vu « Procès-verbal 2027-AGO-01, signé le 17/06/2027 »" in fault.replace("\u00a0", " ")
+
+
+def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_paper(
+    app: Application, clock: FixedClock
+) -> None:
+    signed = app.minute_book.sign(held(app, clock))
+    app.undo()
+    comparison = app.minute_book.verify_against()
+    assert (comparison.faults, "annulé depuis" in comparison.evidence_checks[-1].text) == ((), True)
+    assert "signature qui a été annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
+
+
+def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+    """A PDF cannot hold its own digest: its pages are compared with the archived ones."""
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    later = later_minutes(app)
+    for name, meeting_id in (("true", meeting), ("other", later)):
+        app.minute_book.print_minutes(meeting_id, tmp_path / f"{name}.pdf")
+    saved, altered = pypdf.PdfWriter(clone_from=tmp_path / "true.pdf"), tmp_path / "altered.pdf"
+    saved.write(tmp_path / "saved again.pdf")
+    saved.pages[0].merge_page(pypdf.PdfReader(tmp_path / "other.pdf").pages[0])
+    saved.write(altered)
+    assert disagreeing(app, [tmp_path / "saved again.pdf", altered]) == [altered]
+
+
+def test_a_register_sealed_in_the_former_order_holds_goes_on_and_is_witnessed(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    meeting = held(app, clock)
+    seal_in_legacy_format(app, meeting)
+    before = app.minute_book.entries()
+    app.minute_book.print_minutes(meeting, document := tmp_path / "scellé.pdf")
+    app.minute_book.add_erratum(meeting, "Une précision.")
+    seal_minutes(app, later_minutes(app))
+    assert (app.minute_book.entries()[:1], len(app.minute_book.entries())) == (before, 3)
+    assert [document.number for document in app.minute_book.approval(meeting).documents] == [1, 2]
+    assert app.minute_book.verify_against([document]).faults == ()
+    change(app, "UPDATE minutes SET body = 'Autre' WHERE meeting_id = :meeting", meeting=meeting)
+    assert "le texte du procès-verbal a été modifié" in app.minute_book.verify_against([document]).verdict
+
+
+def test_the_first_erratum_to_minutes_signed_in_the_former_order_is_undone_and_made_again(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting = held(app, clock)
+    app.minute_book.sign(meeting)
+    change(app, "DELETE FROM signed_paper WHERE meeting_id = :meeting", meeting=meeting)
+    app.minute_book.add_erratum(meeting, "Une précision.")
+    app.undo()
+    assert app.minute_book.approval(meeting).documents == ()
+    app.redo()
+    assert (len(app.minute_book.approval(meeting).documents), app.minute_book.verify()) == (2, None)
+
+
+def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    app.minute_book.print_minutes(held(app, clock), draft := tmp_path / "brouillon.pdf")
+    with pytest.raises(NoFingerprintError, match="numérisé"):
+        app.minute_book.verify_against([draft])
+    draft.write_bytes(draft.read_bytes()[:300])
+    for document in (draft, tmp_path / "absent.pdf"):
+        with pytest.raises(UnreadableFileError):
+            app.minute_book.verify_against([document])
+
+
+def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
+    app: Application, clock: FixedClock, target: str, tmp_path: Path
+) -> None:
+    meeting, stamp = held(app, clock), tmp_path / "registre.tsr"
+    fingerprint = seal_minutes(app, meeting).fingerprint
+    # The signature of the authority is not checked, so the sample can be given the digest of this register.
+    sample = (Path(__file__).parents[2] / "formats" / "stamp.tsr").read_bytes()
+    sample_digest = read_stamp(sample)
+    assert sample_digest is not None
+    stamp.write_bytes(sample.replace(bytes.fromhex(sample_digest), bytes.fromhex(fingerprint)))
+    bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=bureau, body="Texte", chaired_by="A", secretary="B"))
+    app.minutes.add_annex(
+        AddAnnex(meeting_id=bureau, title="Horodatage", file_name=stamp.name, content=stamp.read_bytes())
+    )
+    app.minute_book.sign(bureau, is_held=True)
+    app.close()
+    with closing(open_association(target, Settings(), clock=clock)) as reopened:
+        assert reopened.minute_book.verify() is None
+        assert disagreeing(reopened, [stamp]) == []
+        forge_minute_book(reopened, meeting)
+        assert disagreeing(reopened, [stamp]) == [stamp]
+
+
+@pytest.mark.parametrize("kind", list(SealKind))
+@pytest.mark.parametrize("is_former", [False, True])
+def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_one(
+    app: Application, clock: FixedClock, kind: SealKind, is_former: bool
+) -> None:
+    meeting = held(app, clock)
+    if is_former:
+        seal_in_legacy_format(app, meeting)
+        if kind is SealKind.ERRATUM:
+            app.minute_book.add_erratum(meeting, "Lire 16.")
+    else:
+        seal_minutes(app, meeting)
+    assert app.minute_book.verify() is None
+    with app.store.write("Forged") as unit:
+        last, number = find_last_seal(unit.session), unit.take_number("register")
+        assert last is not None
+        digest = store_attachment(unit.session, b"%PDF forged", file_name="a.pdf", media_type="application/pdf")
+        changed = {"format": 1, "kind": kind.value, "number": number, "pdf": digest, "previous_pdf": last.pdf_digest}
+        content = to_canonical_json(json.loads(last.content) | changed)
+        unit.add(
+            Seal(
+                number=number,
+                meeting_id=meeting,
+                kind=kind,
+                title=last.title,
+                content=content,
+                pdf_digest=digest,
+                previous=last.fingerprint,
+                fingerprint=compute_chain_fingerprint(last.fingerprint, content),
+                sealed_at=last.sealed_at,
+            )
+        )
+    broken = app.minute_book.verify()
+    assert broken is not None
+    assert broken.number == number

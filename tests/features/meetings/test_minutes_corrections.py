@@ -1,0 +1,118 @@
+"""A sitting that is corrected afterwards: a vote held after it keeps its voters, and a quorum that is lost is told."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening
+from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
+from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.evoting_sample import EVENING, FILES, EvotingSample, build_vote_file, prepare_evoting
+
+pytestmark = pytest.mark.both_databases
+
+MINUTE = timedelta(minutes=1)
+
+
+def forgotten(sample: EvotingSample, number: int, kind: MovementKind) -> None:
+    sample.app.minutes.correct_movement(
+        CorrectMovement(meeting_id=sample.meeting, party_id=sample.members[number], kind=kind, at=EVENING + MINUTE)
+    )
+
+
+def close(sample: EvotingSample) -> None:
+    sample.clock.instant = EVENING + 60 * MINUTE
+    sample.app.live_meeting.close_meeting(sample.meeting)
+    sample.clock.instant += 60 * MINUTE
+
+
+def test_a_vote_held_after_the_sitting_never_gets_the_voters_of_the_room(app: Application, clock: FixedClock) -> None:
+    sample = prepare_evoting(app, clock)
+    sample.open_meeting(3, 4, 5, 6)
+    close(sample)
+    emails = [line.split(";")[3] for line in (FILES / "membres.csv").read_text("utf-8-sig").splitlines()[1:3]]
+    sample.import_votes(build_vote_file("E-mail;Résolution 1", *(f"{email};Pour" for email in emails)))
+    before = app.voting.resolutions(sample.meeting)[0].figures
+    forgotten(sample, 8, MovementKind.ARRIVED)
+    after = app.voting.resolutions(sample.meeting)[0].figures
+    assert before is not None
+    assert after is not None
+    assert (after.votes_present, after.ways) == (2, before.ways)
+    clock.instant += 60 * MINUTE
+    with pytest.raises(UserError, match=r"20.h.30"):
+        app.minutes.correct_opening(
+            CorrectOpening(meeting_id=sample.meeting, chaired_by="A", secretary="B", closed_at=EVENING + 150 * MINUTE)
+        )
+
+
+def test_votes_that_a_correction_leaves_without_quorum_are_told(app: Application, clock: FixedClock) -> None:
+    sample = prepare_evoting(app, clock, quorum="1/2")
+    sample.open_meeting(3, 4, 5, 6)
+    clock.instant += 30 * MINUTE
+    app.voting.open_vote(sample.first)
+    app.voting.record_counts(
+        RecordCounts(resolution_id=sample.first, counts=(GroupTally(tally=VoteTally(for_count=3)),))
+    )
+    app.voting.proclaim(sample.first, explanation="Un membre ne vote pas.")
+    close(sample)
+
+    def quorum_checks() -> list[bool]:
+        return [check.is_required for check in app.minutes.checks(sample.meeting) if "quorum au vote" in check.text]
+
+    assert quorum_checks() == []
+    forgotten(sample, 6, MovementKind.LEFT)
+    assert quorum_checks() == [False], "it may be what happened, and minutes say what happened"
+
+
+def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_whom_one_sits(
+    app: Application, clock: FixedClock
+) -> None:
+    sample = prepare_evoting(app, clock, quorum="1/2")
+    board = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil"))
+    election, (lucie,) = sample.add_election("Lucie Vannier", body_id=board, seats=1)
+    sample.open_meeting(3, 4, 5, 6)
+    clock.instant += 30 * MINUTE
+    round_ = app.voting.open_round(election)
+    app.voting.record_round(RecordRound(round_id=round_, ballot_count=3, votes={lucie: 3}))
+    app.voting.close_round(round_)
+    close(sample)
+    forgotten(sample, 6, MovementKind.LEFT)
+    lacking = [check for check in app.minutes.checks(sample.meeting) if not check.is_met]
+    assert any("quorum à l’élection" in check.text for check in lacking)
+    of_her = [
+        (check.subject_id, "éligibilité" in check.text) for check in lacking if check.goal is MinutesFixTarget.PERSON
+    ]
+    assert of_her == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"
+
+
+def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Application, clock: FixedClock) -> None:
+    sample = prepare_evoting(app, clock)
+    sample.open_meeting(3, 4, 5)
+    clock.instant += 30 * MINUTE
+    app.voting.open_vote(sample.first)
+    app.voting.record_counts(
+        RecordCounts(resolution_id=sample.first, counts=(GroupTally(tally=VoteTally(for_count=3)),))
+    )
+    app.voting.proclaim(sample.first)
+    close(sample)
+
+    def uncounted_vote_checks() -> tuple[list[bool], bool]:
+        missed = [
+            check.is_required for check in app.minutes.checks(sample.meeting) if "voix non comptées" in check.text
+        ]
+        return missed, "à l’unanimité des votants" in generate_minutes(app, sample.meeting)
+
+    assert uncounted_vote_checks() == ([], False)
+    forgotten(sample, 6, MovementKind.ARRIVED)
+    assert uncounted_vote_checks() == ([False], True)

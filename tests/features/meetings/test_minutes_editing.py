@@ -1,0 +1,264 @@
+"""Until they are signed, minutes are typed by two seats at once, and their sitting is put right from them."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import pypdfium2
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.live_meeting.commands import TakeNote
+from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.minutes.commands import (
+    AddAnnex,
+    CorrectMovement,
+    CorrectOpening,
+    CorrectPause,
+    CorrectVote,
+    RecordExternalConvocation,
+    WriteResolution,
+)
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
+from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references, sync_fact_references
+from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.service.minutes_lock import MinutesLockedError
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.rules import Channel
+from tests.helpers.services.board_sample import at, prepare_board
+from tests.helpers.services.minutes_generation import flat, held
+from tests.helpers.services.voting_sample import board_in_session
+from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.both_databases
+
+
+def moved(app: Application, meeting: int, name: str, when: datetime, *, is_new: bool = False) -> CorrectMovement:
+    """Build a command that corrects a person's departure time, or adds a departure if ``is_new``."""
+    own = [movement for movement in app.live_meeting.detail(meeting).movements if movement.name.startswith(name)]
+    left = None if is_new else next(movement.id for movement in own if movement.kind is MovementKind.LEFT)
+    return CorrectMovement(
+        meeting_id=meeting, party_id=own[0].party_id, kind=MovementKind.LEFT, at=when, movement_id=left
+    )
+
+
+def voted(meeting: int, when: datetime, yes: int, no: int = 0, resolution: int | None = None) -> CorrectVote:
+    counts = (GroupTally(tally=VoteTally(for_count=yes, against_count=no)),)
+    return CorrectVote(
+        meeting_id=meeting, at=when, counts=counts, title="Motion", text="Merci.", resolution_id=resolution
+    )
+
+
+def test_two_seats_that_type_at_once_lose_nothing(app: Application, clock: FixedClock) -> None:
+    """Each goes on in a paragraph of its own and adds others, from the text that it saw last."""
+    meeting = held(app, clock)
+    begun, start = sync_fact_references("", app.minutes.page(meeting).entries), threading.Barrier(2)
+    faults: list[BaseException] = []
+
+    def write(workstation: Application, who: str) -> None:
+        kept, text, line = "", begun.replace("{{opening}}", f"{{{{opening}}}}\n\n{who} dit"), f"{who} dit"
+        try:
+            start.wait()
+            for rank in range(8):
+                text = text.replace(line, f"{line} mot{rank}").replace("{{end}}", f"{who} ajoute {rank}\n\n{{{{end}}}}")
+                both = workstation.minutes.save_text(meeting, kept, text)
+                assert both.conflicts == ()
+                kept, text, line = both.text, both.text, f"{line} mot{rank}"
+        except BaseException as error:
+            faults.append(error)
+
+    with other_workstation(app) as other:
+        threads = [threading.Thread(target=write, args=args) for args in ((app, "Léa"), (other, "Noé"))]
+        for thread in threads:
+            thread.start()
+        for thread in threads:
+            thread.join()
+    assert faults == []
+    body = app.meetings.minutes(meeting).body
+    assert sync_fact_references(body, app.minutes.page(meeting).entries) == body
+    wanted = [f"{who} ajoute {rank}" for who in ("Léa", "Noé") for rank in range(8)]
+    wanted += [f"{who} dit {' '.join(f'mot{rank}' for rank in range(8))}" for who in ("Léa", "Noé")]
+    assert sorted(split_paragraphs(strip_fact_references(body))) == sorted(wanted)
+
+
+def test_a_stretch_of_typing_is_one_line_of_the_history_and_one_step_of_undo(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting = held(app, clock)
+    text = app.minutes.save_text(meeting, "", "Un\n").text
+    lines = len(app.history(limit=200))
+    for word in ("a", "b", "c", "d"):
+        clock.instant += timedelta(minutes=2)
+        text = app.minutes.save_text(meeting, text, f"{text.strip()} {word}\n").text
+    assert len(app.history(limit=200)) == lines + 2
+    app.undo()
+    assert app.meetings.minutes(meeting).body == "Un a b\n"
+    app.redo()
+    assert app.meetings.minutes(meeting).body == "Un a b c d\n"
+
+
+def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    """MEETINGS-10"""
+    meeting, writing = held(app, clock), app.minutes
+    first, note = app.voting.resolutions(meeting)[0].id, app.live_meeting.detail(meeting).notes[0].id
+    amended = WriteResolution(resolution_id=first, text="Oui, demain.", presented_text="Oui.", amended_by="M. Baron")
+    opening = CorrectOpening(
+        meeting_id=meeting, chaired_by="Alix Renard", secretary="Inès Carlier", closed_at=at(17, 5)
+    )
+    annex = AddAnnex(meeting_id=meeting, title="Budget", file_name="budget.pdf", content=b"%PDF")
+    actions: dict[str, Callable[[], object]] = {
+        "**Texte présenté** : Oui. **Texte modifié en séance**, proposé par M. Baron : Oui, demain.": lambda: (
+            writing.write_resolution(amended)
+        ),
+        "17 voix peuvent s’exprimer, détenues par 17 membres présents. Cette résolution, mise aux voix, est **adoptée**"
+        " par 15 voix pour et une contre. [15 h 35] M. Hugo Delmas quitte": lambda: writing.correct_movement(
+            moved(app, meeting, "Hugo", at(15, 35))
+        ),
+        "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]": lambda: writing.correct_pause(
+            CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))
+        ),
+        "[15 h 40] ### Sixième résolution : Motion Merci.": lambda: writing.correct_vote(
+            voted(meeting, at(15, 40), 6, 10)
+        ),
+        "Le budget est lu.": lambda: writing.correct_note(
+            TakeNote(meeting_id=meeting, note_id=note, text="Le budget est lu.")
+        ),
+        "la séance est levée à 17 h 05.": lambda: writing.correct_opening(opening),
+        "## Annexes - Annexe 1 : Budget": lambda: writing.add_annex(annex),
+    }
+    for label, action in actions.items():
+        assert_undoable(app, action) if "Annexe" not in label else action()
+        assert label in flat(writing.rendered_minutes(meeting))
+    assert "**rejetée** : 6 voix pour et 10 contre" in flat(writing.rendered_minutes(meeting))
+    sent_on = at(9, 0).date()
+    writing.record_external_convocation(
+        RecordExternalConvocation(meeting_id=meeting, sent_on=sent_on, channel=Channel.EMAIL)
+    )
+    writing.save_text(meeting, kept := app.meetings.minutes(meeting).body, f"{kept}\n\nOrdre du jour : budget.")
+    app.minute_book.sign(meeting)
+    for action in (*actions.values(), lambda: writing.save_text(meeting, "", "Trop tard")):
+        with pytest.raises(MinutesLockedError):
+            action()
+    app.minute_book.print_minutes(meeting, tmp_path / "pv.pdf")
+    with pypdfium2.PdfDocument(tmp_path / "pv.pdf") as pdf:
+        margins = " ".join(page.get_textpage().get_text_bounded(right=20 / 25.4 * 72) for page in pdf)
+        whole = " ".join(page.get_textpage().get_text_bounded() for page in pdf)
+    assert "15 h 10 15 h 30 15 h 35 15 h 40" in flat(margins)
+    assert "{{" not in whole
+    assert "[" not in whole
+
+
+def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Application, clock: FixedClock) -> None:
+    meeting, writing = held(app, clock), app.minutes
+    detail = app.live_meeting.detail(meeting)
+    back, left = [movement.id for movement in reversed(detail.movements) if movement.name.startswith("Karim")][:2]
+    with pytest.raises(UserError, match="déjà là"):
+        writing.remove_movement(left)
+    hugo = moved(app, meeting, "Hugo", at(15, 20)).movement_id
+    assert hugo is not None
+    assert_undoable(app, lambda: writing.remove_movement(hugo))
+    assert [row.figures.votes_present for row in app.voting.resolutions(meeting) if row.figures] == [17, 17, 17, 15, 16]
+    writing.remove_movement(back)
+    writing.remove_movement(left)
+    assert app.live_meeting.detail(meeting).proxies == ()
+    writing.remove_pause(writing.correct_pause(CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))))
+    annex = writing.add_annex(AddAnnex(meeting_id=meeting, title="Budget", file_name="b.pdf", content=b"%PDF"))
+    writing.rename_annex(annex, "Comptes")
+    assert writing.facts(meeting).annexes[0].title == "Comptes"
+    writing.remove_annex(annex)
+    writing.delete_note(detail.notes[0].id)
+    text = writing.rendered_minutes(meeting)
+    assert not any(word in text for word in ("Hugo Delmas quitte", "pouvoir", "suspendue", "Annexe", "trésorier"))
+
+
+def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting, writing = held(app, clock), app.minutes
+    annex = AddAnnex(meeting_id=meeting, title="Budget", file_name="b.pdf", content=b"%PDF")
+    writing.add_annex(annex)
+    opening = CorrectOpening(meeting_id=meeting, chaired_by="Alix Renard", secretary="")
+    before, first = dump_tables(app.store), app.voting.resolutions(meeting)[0].id
+    refused: dict[str, Callable[[], object]] = {
+        "compte 17 voix, pour 16 possibles": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 5))),
+        "sans être là": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(16, 40), is_new=True)),
+        "a duré de 15 h à 17 h": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(17, 5))),
+        "observateur": lambda: writing.correct_movement(
+            replace(moved(app, meeting, "Hugo", at(16, 0)), party_id=10**6)
+        ),
+        "figure à 15 h 30": lambda: writing.correct_pause(
+            CorrectPause(meeting_id=meeting, from_at=at(15, 25), to_at=at(15, 35))
+        ),
+        "reprend après": lambda: CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 0)),
+        "compte 18 voix, pour 16": lambda: writing.correct_vote(voted(meeting, at(15, 40), 18)),
+        "Aucune voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
+        "entre les deux": lambda: writing.correct_vote(voted(meeting, at(14, 0), 3)),
+        "un titre": lambda: replace(voted(meeting, at(15, 40), 3), title=" "),
+        "déjà enregistré": lambda: writing.confirm_not_put(first),
+        "identiques": lambda: WriteResolution(resolution_id=first, text="Oui.", presented_text="Oui. "),
+        "Écrivez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
+        "16 h 30 serait hors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
+        "après son ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),
+        "déjà l’annexe 1": lambda: writing.add_annex(annex),
+    }
+    for message, action in refused.items():
+        with pytest.raises(UserError) as raised:
+            action()
+        error = raised.value
+        assert message in flat(
+            " ".join(map(str, error.errors.values() if isinstance(error, ValidationError) else (error,)))
+        )
+    assert dump_tables(app.store) == before
+
+
+def test_a_text_changed_in_the_sitting_is_told_twice_and_no_correction_turns_its_result(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock, majority="1/2", majority_base="present")
+    meeting, writing = board.meeting, app.minutes
+    for text in ("Un.", "Deux."):
+        app.voting.save_resolution(
+            SaveResolution(meeting_id=meeting, resolution_id=board.resolution, title="A", text=text)
+        )
+    presented = writing.facts(meeting).all_items[-1].resolutions[0].presented_text
+    assert presented not in ("", "Deux.")
+    with pytest.raises(UserError, match="en séance"):
+        writing.correct_movement(moved(app, meeting, "Hugo", at(15, 0), is_new=True))
+    with pytest.raises(UserError, match="terme"):
+        writing.correct_vote(voted(meeting, at(15, 0), 3))
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    for name in ("Hugo", "Basile"):
+        writing.correct_movement(moved(app, meeting, name, at(15, 30), is_new=True))
+    writing.correct_vote(voted(meeting, at(16, 0), 8, 1, board.resolution))  # of 15
+    with pytest.raises(ResultWouldChangeError):
+        writing.correct_movement(moved(app, meeting, "Hugo", at(16, 30)))
+
+
+def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Application, clock: FixedClock) -> None:
+    meeting, people = prepare_board(app)
+    clock.instant = at(18, 0)
+    app.meetings.end_meeting(meeting, MeetingState.CLOSED)
+    present = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, name="—")
+    app.meetings.record_presences(tuple(people.values())[:8], present)
+    with pytest.raises(UserError, match="quorum"):
+        app.minutes.correct_vote(voted(meeting, at(15, 30), 8))
+    app.meetings.record_presences(tuple(people.values())[:10], present)
+    app.minutes.begin_minutes(meeting)
+    app.minutes.correct_vote(voted(meeting, at(15, 30), 8, 2))
+    text = flat(app.minutes.rendered_minutes(meeting))
+    assert "10 voix peuvent s’exprimer" in text
+    assert "**adoptée** par 8 voix pour et 2 contre." in text

@@ -1,0 +1,562 @@
+"""The sentences of minutes: numbers in letters, agreements, results, movements (13.3, 13.6)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, time
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
+from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
+from secretariat.features.meetings.minutes.rules.completeness_checks import find_missing_content
+from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    AttendanceFact,
+    CandidateFact,
+    ElectionFact,
+    ItemFact,
+    MovementFact,
+    MovementFactKind,
+    QuorumFact,
+    ResolutionFact,
+    RoundFact,
+)
+from secretariat.features.meetings.minutes.rules.name_formatting import (
+    FormattedName,
+    build_formatted_name,
+    prefix_with_of,
+)
+from secretariat.features.meetings.minutes.rules.number_spelling import (
+    format_resolution_ordinal,
+    spell_day_and_month,
+    spell_number,
+    spell_time,
+    spell_year,
+)
+from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
+from secretariat.features.meetings.minutes.rules.resolution_text import (
+    build_resolution_blocks,
+    format_resolution_result,
+)
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.features.members.rules import Gender
+from tests.helpers.meetings import minutes_text
+from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote
+
+NBSP, NARROW = "\u00a0", "\u202f"
+
+
+@pytest.mark.parametrize(
+    ("number", "words"),
+    [
+        (0, "zéro"),
+        (1, "un"),
+        (16, "seize"),
+        (21, "vingt et un"),
+        (31, "trente et un"),
+        (61, "soixante et un"),
+        (70, "soixante-dix"),
+        (71, "soixante et onze"),
+        (77, "soixante-dix-sept"),
+        (80, "quatre-vingts"),
+        (81, "quatre-vingt-un"),
+        (90, "quatre-vingt-dix"),
+        (91, "quatre-vingt-onze"),
+        (99, "quatre-vingt-dix-neuf"),
+        (100, "cent"),
+        (101, "cent un"),
+        (200, "deux cents"),
+        (201, "deux cent un"),
+        (280, "deux cent quatre-vingts"),
+        (1000, "mille"),
+        (1080, "mille quatre-vingts"),
+        (1871, "mille huit cent soixante et onze"),
+        (2027, "deux mille vingt-sept"),
+        (21_000, "vingt et un mille"),
+        (80_000, "quatre-vingt mille"),
+        (81_000, "quatre-vingt-un mille"),
+        (200_000, "deux cent mille"),
+        (280_300, "deux cent quatre-vingt mille trois cents"),
+    ],
+)
+def test_numbers_in_letters_follow_the_traditional_spelling(number: int, words: str) -> None:
+    assert spell_number(number) == words
+
+
+@given(st.integers(min_value=0, max_value=999_999))
+def test_every_number_has_letters_only_and_a_name_of_its_own(number: int) -> None:
+    words = spell_number(number)
+    assert all(character.isalpha() or character in " -" for character in words)
+    assert words != spell_number(number + 1)
+
+
+def test_days_and_hours_are_written_out() -> None:
+    assert spell_year(date(2027, 6, 17)) == "L’an deux mille vingt-sept"
+    assert spell_day_and_month(date(2027, 6, 17)) == "le dix-sept juin"
+    assert spell_day_and_month(date(2027, 8, 1)) == "le premier août"
+    assert spell_time(time(18, 30)) == "dix-huit heures trente"
+    assert spell_time(time(21, 1)) == "vingt et une heures une"
+    assert spell_time(time(1, 0)) == "une heure"
+
+
+def test_resolutions_are_named_in_letters_up_to_the_twentieth() -> None:
+    assert format_resolution_ordinal(1) == "première résolution"
+    assert format_resolution_ordinal(20) == "vingtième résolution"
+    assert format_resolution_ordinal(21) == f"résolution n°{NBSP}21"
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("Le président", "du président"),
+        ("la présidente", "de la présidente"),
+        ("Les co-présidents", "des co-présidents"),
+        ("l’administratrice", "de l’administratrice"),
+        ("Abeille Data", "d’Abeille Data"),
+        ("Hélène", "d’Hélène"),
+        (f"M.{NBSP}Karim", f"de M.{NBSP}Karim"),
+    ],
+)
+def test_of_is_contracted_with_the_article(name: str, expected: str) -> None:
+    assert prefix_with_of(name) == expected
+
+
+LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, counted=39, is_reached=False)
+
+
+@pytest.mark.parametrize(
+    ("fact", "sentence"),
+    [
+        (
+            vote(VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)),
+            "est **adoptée** par 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls).",
+        ),
+        (vote(VoteTally(for_count=57, against_count=1)), "est **adoptée** par 57 voix pour et une contre."),
+        (
+            vote(VoteTally(for_count=2, against_count=1, abstention_count=1, blank_count=1, null_count=1)),
+            "par 2 voix pour, une contre et une abstention (un blanc, un nul).",
+        ),
+        (vote(VoteTally(for_count=15)), "est **adoptée** à l’unanimité (15 voix)."),
+        (
+            vote(VoteTally(for_count=15, abstention_count=1)),
+            "à l’unanimité des suffrages exprimés (15 voix), moins une abstention.",
+        ),
+        (
+            vote(VoteTally(for_count=15, abstention_count=3, blank_count=1, null_count=2)),
+            "moins 3 abstentions, un vote blanc et 2 votes nuls.",
+        ),
+        (
+            vote(VoteTally(for_count=40, against_count=57), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
+            f"est **rejetée**{NBSP}: 40 voix pour et 57 contre.",
+        ),
+        (
+            vote(VoteTally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
+            "La majorité requise n’est pas atteinte\u00a0: 65 voix pour étaient nécessaires.",
+        ),
+        (
+            vote(VoteTally(against_count=3), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
+            "aucune voix pour et 3 contre.",
+        ),
+        (
+            vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.TIE),
+            "Les voix étant également partagées (8 voix pour et 8 contre), cette résolution est **rejetée**.",
+        ),
+        (
+            vote(VoteTally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),
+            "la voix prépondérante de la présidente de séance l’emporte\u00a0: cette résolution est **adoptée**.",
+        ),
+        (
+            vote(VoteTally(abstention_count=4), ResolutionState.REJECTED, verdict=Verdict.NOBODY),
+            "Nul n’ayant voté pour ni contre (aucune voix pour et 4 abstentions)",
+        ),
+        (vote(state=ResolutionState.WITHDRAWN), f"est retirée{NARROW}; elle n’est pas mise aux voix."),
+        (
+            vote(state=ResolutionState.NOT_PUT, quorum=LOST),
+            "Le quorum n’étant plus atteint (39 présents ou représentés sur 178, pour 45 requis), cette résolution"
+            " n’est pas mise aux voix.",
+        ),
+        (vote(state=ResolutionState.PENDING), "Cette résolution n’est pas mise aux voix."),
+    ],
+)
+def test_results_are_said_in_correct_french(fact: ResolutionFact, sentence: str) -> None:
+    assert sentence in format_resolution_result(fact, WOMAN)
+
+
+def test_the_casting_vote_is_that_of_a_man_or_of_a_woman() -> None:
+    fact = vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.CASTING_AGAINST)
+    assert "du président de séance l’emporte" in format_resolution_result(fact, MAN)
+    assert "de la présidente de séance l’emporte" in format_resolution_result(fact, WOMAN)
+
+
+@given(st.lists(st.integers(min_value=0, max_value=500), min_size=5, max_size=5))
+def test_no_sentence_has_a_plural_after_one_nor_a_double_space(counts: list[int]) -> None:
+    names = ("for_count", "against_count", "abstention_count", "blank_count", "null_count")
+    for state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
+        text = format_resolution_result(vote(VoteTally(**dict(zip(names, counts, strict=True))), state))
+        assert text.endswith(".")
+        for wrong in ("  ", "{", " 1 ", "(1 ", " 0 ", "(0 ", "une abstentions", "un blancs", "un nuls"):
+            assert wrong not in text.replace("(1 voix)", "")
+        assert "adoptée" in text or "rejetée" in text
+
+
+@pytest.mark.parametrize(
+    ("fact", "rule"),
+    [
+        (vote(VoteTally(for_count=1)), "plus de la moitié des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=Fraction(2, 3)), "plus des deux tiers des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=Fraction(3, 5)), "plus de 3/5 des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=None), "plus de voix pour que de voix contre"),
+        (
+            vote(VoteTally(for_count=1), fraction=Fraction(2, 3), is_strict=False, base=MajorityBase.VOTERS),
+            "deux tiers au moins des votants",
+        ),
+        (
+            vote(VoteTally(for_count=1), fraction=Fraction(1), is_strict=False, base=MajorityBase.ROLL),
+            "l’unanimité des membres inscrits",
+        ),
+    ],
+)
+def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> None:
+    blocks = build_resolution_blocks(
+        ResolutionFact(**{name: getattr(fact, name) for name in fact.__slots__} | {"article": "art. 14"})
+    )
+    assert any(f"majorité requise{NBSP}: {rule}{NBSP}(art. 14)." in block for block in blocks)
+
+
+@pytest.mark.parametrize(
+    ("movement", "sentence"),
+    [
+        (
+            MovementFact(at=time(15, 48), who=MAN, moved=MovementFactKind.LEFT, gives_to=WOMAN),
+            "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Hélène Fournier.",
+        ),
+        (
+            MovementFact(at=time(16, 10), who=WOMAN, moved=MovementFactKind.LEFT, lapsed=(MAN,)),
+            "Mme Hélène Fournier quitte la séance à 16 h 10 ; le pouvoir de M. Karim Khelifi devient caduc.",
+        ),
+        (
+            MovementFact(
+                at=time(16, 10),
+                who=WOMAN,
+                moved=MovementFactKind.LEFT,
+                lapsed=(MAN, FormattedName(text="Abeille Data")),
+            ),
+            "les pouvoirs de M. Karim Khelifi et d’Abeille Data deviennent caducs.",
+        ),
+        (
+            MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.CAME_BACK),
+            "M. Karim Khelifi revient en séance à 16 h 20.",
+        ),
+        (
+            MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.JOINED, fallen_holder=WOMAN),
+            "M. Karim Khelifi rejoint la séance à 16 h 20 ; le pouvoir donné à Mme Hélène Fournier tombe.",
+        ),
+        (
+            MovementFact(at=time(15, 48), who=MAN, moved=MovementFactKind.LEFT, missed_vote=True),
+            "M. Karim Khelifi quitte la séance à 15 h 48 et n’a pas pris part au vote.",
+        ),
+        (
+            MovementFact(at=time(16, 0), who=MAN, moved=MovementFactKind.JOINED, is_remote=True),
+            "M. Karim Khelifi rejoint la séance à distance à 16 h.",
+        ),
+        (
+            MovementFact(at=time(16, 0), who=MAN, moved=MovementFactKind.LEFT, suspended=(WOMAN,)),
+            "le pouvoir de Mme Hélène Fournier est suspendu.",
+        ),
+        (
+            MovementFact(at=time(16, 5), who=MAN, moved=MovementFactKind.RECEIVED, gives_to=WOMAN),
+            "Le pouvoir de M. Karim Khelifi est remis à Mme Hélène Fournier à 16 h 05.",
+        ),
+    ],
+)
+def test_movements_are_sentences(movement: MovementFact, sentence: str) -> None:
+    movement_text = format_movement_sentence(movement)
+    assert sentence in movement_text.replace(NBSP, " ").replace(NARROW, " ")
+    assert f"{NARROW};" in movement_text or ";" not in movement_text
+
+
+def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
+    blocks = " ".join(
+        build_resolution_blocks(
+            vote(
+                VoteTally(for_count=3),
+                recused=((WOMAN, "conjointe du porteur"),),
+                not_voting=(MAN, FormattedName(text="Abeille Data")),
+            )
+        )
+    ).replace(NBSP, " ")
+    assert "Mme Hélène Fournier se déporte (conjointe du porteur) et ne prend part ni au débat ni au vote." in blocks
+    assert "M. Karim Khelifi et Abeille Data n’ont pas pris part au vote." in blocks
+
+
+def election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact:
+    candidates = tuple(
+        CandidateFact(who=who, votes=50 - rank, is_elected=who in elected) for rank, who in enumerate((WOMAN, MAN))
+    )
+    return ElectionFact(
+        title="Élection de deux administrateurs",
+        body="Conseil d’administration",
+        seats=seats,
+        is_secret=True,
+        candidates=(WOMAN, MAN),
+        rounds=(
+            RoundFact(
+                number=1,
+                ballot_count=101,
+                blank_count=1,
+                null_count=2,
+                candidates=candidates,
+                is_absolute=True,
+                needed=50,
+                seats=2,
+                filled=1,
+                needs_next=True,
+            ),
+            RoundFact(
+                number=2,
+                ballot_count=99,
+                blank_count=0,
+                null_count=1,
+                candidates=candidates,
+                needed=1,
+                seats=1,
+                filled=1,
+                tie_broken=(MAN,),
+                tie_break=TieBreak.OLDEST,
+            ),
+        ),
+        elected=elected,
+        mandate_ends_on=date(2030, 6, 30),
+    )
+
+
+def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
+    text = "\n".join(build_election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
+    for words in (
+        "2 sièges sont à pourvoir. Le scrutin est secret.",
+        "Candidats : Mme Hélène Fournier et M. Karim Khelifi.",
+        "**Premier tour** : 101 bulletins, 1 blanc, 2 nuls, 98 suffrages exprimés. Majorité absolue : 50 voix.",
+        "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
+        "**Deuxième tour** : 99 bulletins, 0 blanc, 1 nul, 98 suffrages exprimés. Majorité relative : le plus"
+        " grand nombre de voix l’emporte.",
+        "Sièges pourvus à ce tour : 1 sur 1. À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
+        "| Mme Hélène Fournier | 50 | élue |",
+        "| M. Karim Khelifi | 49 | élu |",
+        "À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
+        "Mme Hélène Fournier et M. Karim Khelifi sont **élus**. Les mandats prennent fin le 30 juin 2030.",
+    ):
+        assert words in text, words
+
+
+def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> None:
+    fact = election((MAN,))
+    her, him = sorted(fact.rounds[0].candidates, key=lambda candidate: -candidate.votes)
+    counted = (replace(her, against=51, is_elected=False), replace(him, is_elected=True))
+    round_ = replace(fact.rounds[0], candidates=counted, is_approved=True)
+    text = " ".join(" ".join(build_election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
+    assert "Bureau : 2 sièges sont à pourvoir." in text
+    assert text.index("| élu |") < text.index("| non élue |")
+
+
+def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
+    text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
+    assert "Mme Hélène Fournier est **élue**. Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
+    assert "| M. Karim Khelifi | 49 | non élu |" in text
+
+
+@pytest.mark.parametrize(
+    ("ballots", "expected"), [(0, "Personne n’a pris part au vote."), (9, "Aucun candidat n’a obtenu de voix.")]
+)
+def test_a_round_without_a_vote_says_so_instead_of_an_empty_table(ballots: int, expected: str) -> None:
+    empty = RoundFact(number=1, ballot_count=ballots, blank_count=ballots, null_count=0, candidates=())
+    text = "\n\n".join(build_election_blocks(replace(election(()), rounds=(empty,))))
+    assert expected in text
+    assert "|" not in text
+
+
+def test_minutes_open_and_close_with_the_usual_words() -> None:
+    text = minutes_text(meeting()).replace(NBSP, " ")
+    for words in (
+        "L’an deux mille vingt-sept, le dix-sept juin, à dix-huit heures trente, les membres de l’association Arvenne "
+        "Numérique, dont le siège est 8, place des Ateliers, 63000 Clairvent, se sont réunis en assemblée générale "
+        "ordinaire, sur première convocation de la présidente adressée le 1er juin 2027 par courriel et par courrier.",
+        "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
+        "1. Comptes 2026",
+        "2 membres présents en salle et un représenté.",
+        "- Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi",
+        "On compte 52 présents ou représentés sur 178, pour 45 requis (31 en salle, 12 à distance, 9 représentés). "
+        "Le quorum étant atteint, l’assemblée peut valablement délibérer.",
+        "### Première résolution : Comptes 2026",
+        "Vote à main levée ; majorité requise : plus de la moitié des suffrages exprimés.".replace(" ;", f"{NARROW};"),
+        "Plus rien n’étant à l’ordre du jour, la séance est levée à 20 h 15.",
+        "De tout ce que dessus il a été dressé le présent procès-verbal, signé par la présidente de séance et le "
+        "secrétaire.",
+    ):
+        assert words in text, words
+
+
+def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:
+    """MEETINGS-17"""
+    text = minutes_text(meeting(closed_at=time(0, 40))).replace(NBSP, " ")
+    assert "la séance est levée le 18 juin 2027 à 0 h 40." in text
+
+
+def test_without_a_quorum_the_minutes_are_those_of_a_failed_meeting() -> None:
+    text = minutes_text(meeting(quorum=LOST, has_failed=True)).replace(NBSP, " ")
+    assert (
+        "Le quorum n’étant pas atteint (39 présents ou représentés sur 178, pour 45 requis), l’assemblée ne peut "
+        "valablement délibérer. Une seconde assemblée sera convoquée sur le même ordre du jour." in text
+    )
+    assert "résolution" not in text
+    assert "La séance est levée à 20 h 15." in text
+
+
+def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
+    other = build_formatted_name("Claire Aubert", "Madame")
+    text = minutes_text(
+        meeting(
+            kind=MeetingKind.BOARD,
+            attendance=AttendanceFact(room=(WOMAN, other), excused=(MAN,), absent=(WOMAN,), lists_names=True),
+        )
+    ).replace(NBSP, " ")
+    assert "les membres du conseil d’administration de l’association Arvenne Numérique" in text
+    assert "- **Présentes** (2) : Mme Hélène Fournier, Mme Claire Aubert" in text
+    assert "- **Excusé** (1) : M. Karim Khelifi" in text
+    assert "- **Absente** (1) : Mme Hélène Fournier" in text
+    assert "le conseil d’administration peut valablement délibérer" in text
+
+
+def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
+    from secretariat.features.meetings.rules import AssemblyPart
+
+    items = tuple(
+        ItemFact(
+            number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
+        )
+        for rank, (part, method) in enumerate(
+            ((AssemblyPart.ORDINARY, VoteProcedure.SECRET), (AssemblyPart.EXTRAORDINARY, VoteProcedure.ROLL_CALL)),
+            start=1,
+        )
+    )
+    text = minutes_text(meeting(kind=MeetingKind.MIXED, items=items))
+    assert text.index("# Partie ordinaire") < text.index("Vote à bulletin secret")
+    assert text.index("# Partie extraordinaire") < text.index("Vote par appel nominal")
+
+
+def test_complete_minutes_lack_nothing() -> None:
+    facts = meeting()
+    assert find_missing_content(facts, minutes_text(facts)) == ()
+
+
+def test_the_checker_names_what_is_missing() -> None:
+    incomplete = meeting(
+        chair=None,
+        opened_at=None,
+        closed_at=None,
+        channels=(),
+        items=(
+            ItemFact(
+                number=1,
+                title="Comptes",
+                resolutions=(ResolutionFact(number=3, title="", text="", state=ResolutionState.PENDING),),
+            ),
+        ),
+    )
+    messages = {message for message, _values in find_missing_content(incomplete, "")}
+    assert {
+        "who chaired",
+        "the hour of the closing",
+        "how the convocation was sent",
+        "the text of resolution {number}",
+        "the result of resolution {number}",
+        "the text of the minutes",
+    } <= messages
+
+
+def test_the_text_of_a_resolution_may_be_written_into_the_minutes() -> None:
+    facts = meeting()
+    (item,) = [agenda_item for agenda_item in facts.items if any(row.number == 1 for row in agenda_item.resolutions)]
+    without_text = replace(item, resolutions=tuple(replace(row, text="") for row in item.resolutions))
+    facts = replace(
+        facts, items=tuple(without_text if agenda_item is item else agenda_item for agenda_item in facts.items)
+    )
+    asked = ("the text of resolution {number}", {"number": 1})
+    text = minutes_text(facts)
+    assert asked in find_missing_content(facts, text)
+    heading = next(line for line in text.splitlines() if "Première résolution" in line)
+    assert asked not in find_missing_content(
+        facts, text.replace(heading, f"{heading}\n\nL’assemblée approuve les comptes.")
+    )
+
+
+def test_a_resolution_cut_from_the_text_is_found() -> None:
+    facts = meeting()
+    text = minutes_text(facts).replace("L’assemblée approuve les comptes.", "")
+    assert ("in the text: resolution {number} in full", {"number": 1}) in find_missing_content(facts, text)
+    without_votes = minutes_text(facts).replace("52 voix", "des voix").replace("52", "x")
+    assert ("in the text: the result of resolution {number}", {"number": 1}) in find_missing_content(
+        facts, without_votes
+    )
+
+
+def test_an_organisation_agrees_as_a_man_does() -> None:
+    assert build_formatted_name("Claire Aubert", "Madame", organisation="Abeille Data") == FormattedName(
+        text=f"Abeille Data (Mme{NBSP}Claire Aubert)", gender=Gender.NONE
+    )
+
+
+@pytest.mark.parametrize(
+    ("fraction", "is_strict", "rule"),
+    [
+        (Fraction(1, 2), False, "à la moitié au moins"),
+        (Fraction(1, 4), False, "au quart au moins"),
+        (Fraction(3, 4), False, "aux trois quarts au moins"),
+        (Fraction(3, 5), False, "à 3/5 au moins"),
+        (Fraction(1, 2), True, "à plus de la moitié"),
+        (Fraction(1, 3), True, "à plus du tiers"),
+        (Fraction(2, 3), True, "à plus des deux tiers"),
+    ],
+)
+def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_strict: bool, rule: str) -> None:
+    quorum = replace(QUORUM, fraction=fraction, is_strict=is_strict)
+    assert format_quorum_rule_sentence(quorum) == f"Le quorum est fixé {rule} des membres."
+    assert format_quorum_rule_sentence(replace(quorum, counts_votes=True)) == f"Le quorum est fixé {rule} des voix."
+    assert (
+        format_quorum_rule_sentence(replace(quorum, counts_up_to_date=True))
+        == f"Le quorum est fixé {rule} des membres à jour."
+    )
+
+
+@pytest.mark.parametrize(
+    ("by_votes", "with_proxies", "expected"),
+    [
+        (False, False, "présent"),
+        (False, True, "présent ou représenté"),
+        (True, False, "voix présente"),
+        (True, True, "voix présente ou représentée"),
+    ],
+)
+def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, expected: str) -> None:
+    alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
+    assert format_quorum_numbers(alone).startswith(f"1 {expected} sur 178")
+
+
+@pytest.mark.parametrize(("voted", "expected"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
+def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected: str) -> None:
+    votes = {
+        point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
+        for at, point in enumerate(voted)
+    }
+    items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
+    text = minutes_text(meeting(items=tuple(items)))
+    assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == expected
+
+
+def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:
+    text = minutes_text(meeting(opened_at=time(9, 5), closed_at=time(9, 5))).replace(NBSP, " ")
+    assert "la séance est levée à 9 h 05." in text

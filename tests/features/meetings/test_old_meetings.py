@@ -1,0 +1,287 @@
+"""What was true at a meeting stays true, whatever happens to statutes, dues, members and mandates afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import PARAMETERS, MeetingKind, ParameterType
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.dues.commands import CancelPayment, RecordPayment
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.voting.commands import (
+    RecordCounts,
+    RecordRound,
+    SaveCandidate,
+    SaveElection,
+    SaveResolution,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.commands import (
+    BulkChange,
+    ChangeState,
+    EditContact,
+    EditMember,
+    SaveCategory,
+    SaveCollege,
+)
+from secretariat.features.members.rules import State
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.board_meeting_scenario import play
+from tests.helpers.services.board_sample import at as board_at
+from tests.helpers.services.meetings_sample import COMPANIES, prepare
+from tests.helpers.setup_cache import cached_setup
+
+PARIS = ZoneInfo("Europe/Paris")
+LONG_AGO = date(2019, 1, 1)
+
+
+def at(hour: int, minute: int = 0) -> datetime:
+    """Return the given Paris time on the day of the assembly."""
+    return datetime(2027, 6, 17, hour, minute, tzinfo=PARIS)
+
+
+@cached_setup
+def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, int]]:
+    """Three members there, one pouvoir, one departure, a vote by colleges, an election; its id and the members'."""
+    first = app.members.save_college(SaveCollege(name="Entreprises", weight="3/5"))
+    second = app.members.save_college(SaveCollege(name="Territoires", weight="2/5"))
+    sample = prepare(app)
+    members, meeting = sample.members, sample.meeting_id
+    app.members.bulk_change(
+        BulkChange(party_ids=tuple(members[name] for name in ("Abeille", "Brume", "Tramontane")), college_id=first)
+    )
+    app.members.bulk_change(
+        BulkChange(party_ids=tuple(members[name] for name in ("Doyenne", "Perdue")), college_id=second)
+    )
+    for name, value in (("votes_by_college", True), ("blank_proxies", "to_president")):
+        app.association.set_statute(rule(MeetingKind.ORDINARY, name, value, date(2020, 1, 1)))
+    board = app.committees.save_committee(
+        SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=9)
+    )
+    choices = {choice.organisation_id: choice for choice in app.committees.person_choices()}
+    app.committees.save_mandate(
+        SaveMandate(
+            body_id=board,
+            person_id=choices[members["Abeille"]].person_id,
+            organisation_id=members["Abeille"],
+            function=MandateFunction.PRESIDENT,
+            starts_on=date(2026, 1, 1),
+            planned_end_on=date(2029, 1, 1),
+        )
+    )
+    resolution = app.voting.save_resolution(SaveResolution(meeting_id=meeting, title="Comptes"))
+    election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=board, seats=1, is_secret=True))
+    candidate = app.voting.save_candidate(
+        SaveCandidate(
+            election_id=election,
+            person_id=choices[members["Tramontane"]].person_id,
+            organisation_id=members["Tramontane"],
+        )
+    )
+    app.meetings.convene(meeting, on=date(2027, 6, 1))
+    app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"]))
+    clock.instant = at(18, 30)
+    for name in ("Abeille", "Tramontane", "Doyenne"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
+    app.live_meeting.open_meeting(
+        OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert", secretary="Karim Khelifi")
+    )
+    clock.instant = at(18, 40)
+    app.voting.open_vote(resolution)
+    app.voting.record_counts(
+        RecordCounts(
+            resolution_id=resolution,
+            counts=(
+                GroupTally(college="Entreprises", tally=VoteTally(for_count=2)),
+                GroupTally(college="Territoires", tally=VoteTally(for_count=1, against_count=1)),
+            ),
+        )
+    )
+    app.voting.proclaim(resolution)
+    clock.instant = at(18, 50)
+    round_ = app.voting.open_round(election)
+    app.voting.record_round(RecordRound(round_id=round_, ballot_count=4, blank_count=1, votes={candidate: 3}))
+    app.voting.close_round(round_)
+    app.voting.close_election(election)
+    clock.instant = at(19, 10)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members["Doyenne"]))
+    clock.instant = at(19, 30)
+    app.live_meeting.close_meeting(meeting)
+    return meeting, members
+
+
+def rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
+    return SetStatute(meeting_kind=kind, name=name, value=value, article="art. 99", effective_on=since)
+
+
+def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
+    """Everything that a meeting tells of itself; what names the present day is left out."""
+    detail = app.live_meeting.detail(meeting)
+    roll = app.meetings.roll(meeting)
+    return {
+        "roll": roll,
+        "electors": detail.electors,
+        "figures": detail.figures,
+        "statutes": detail.statutes,
+        "moments": [app.live_meeting.snapshot(meeting, hour) for hour in hours],
+        "last": replace(app.live_meeting.snapshot(meeting), at=hours[-1]),
+        "movements": detail.movements,
+        "pouvoirs": detail.proxies,
+        "president": detail.president_id,
+        "attendance": app.meetings.attendance(meeting),
+        "resolutions": app.voting.resolutions(meeting),
+        "votes": [
+            (vote.voters, vote.votes_present, vote.colleges, vote.quorum, vote.counts, vote.decision)
+            for vote in (app.voting.vote_detail(row.id) for row in app.voting.resolutions(meeting))
+        ],
+        "elections": [
+            (
+                row.seats,
+                row.round_rows,
+                row.vacant,
+                [(candidate.name, candidate.elected_in) for candidate in row.candidates],
+            )
+            for row in app.voting.elections(meeting)
+        ],
+        "minutes": generate_minutes(app, meeting),
+    }
+
+
+def change_statutes(app: Application, _members: dict[str, int]) -> None:
+    """Every rule that can be set, set otherwise, as if it had always been so."""
+    held = {kind: app.association.statutes(kind, date(2027, 6, 17)) for kind in MeetingKind}
+    rules = []
+    for parameter in PARAMETERS:
+        for kind in parameter.kinds:
+            now = getattr(held[kind], parameter.name)
+            values: dict[ParameterType, Any] = {
+                ParameterType.TEXT: "Une autre clause.",
+                ParameterType.COUNT: (now or 0) + 3 if parameter.type is ParameterType.COUNT else None,
+                ParameterType.LIMIT: 0 if now is None else None,
+                ParameterType.YES_NO: not now,
+                ParameterType.FRACTION: Fraction(9, 10),
+                ParameterType.WORD: next((choice for choice in parameter.words if choice != now), now),
+            }
+            for since in (LONG_AGO, date(2021, 1, 1)):
+                rules.append(rule(kind, parameter.name, values[parameter.type], since))
+    app.association.set_statute(*rules)
+
+
+def change_dues(app: Application, members: dict[str, int]) -> None:
+    """Who had paid no longer has, and who had not has paid long before."""
+    for payment in app.dues.payments():
+        app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Chèque revenu"))
+    app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=date(2027, 1, 10), amount=Decimal(300)))
+
+
+def change_categories(app: Application, _members: dict[str, int]) -> None:
+    row = next(row for row in app.members.categories() if row.id == COMPANIES)
+    app.members.save_category(SaveCategory(id=row.id, version=row.version, name="Sociétés", votes=7, is_voting=False))
+
+
+def change_colleges(app: Application, _members: dict[str, int]) -> None:
+    for row, weight in zip(app.members.colleges(), ("1/10", "9/10"), strict=True):
+        app.members.save_college(SaveCollege(id=row.id, version=row.version, name=f"Ex-{row.name}", weight=""))
+        row = next(college for college in app.members.colleges() if college.id == row.id)
+        app.members.save_college(SaveCollege(id=row.id, version=row.version, name=row.name, weight=weight))
+
+
+def change_states(app: Application, members: dict[str, int]) -> None:
+    for name, state in (("Abeille", State.RESIGNED), ("Tramontane", State.SUSPENDED), ("Perdue", State.EXCLUDED)):
+        app.members.change_state(
+            ChangeState(
+                party_id=members[name], state=state, since=date(2027, 2, 1), decided_by="Conseil", reason="Départ"
+            )
+        )
+
+
+def change_names(app: Application, members: dict[str, int]) -> None:
+    for name in ("Abeille", "Doyenne"):
+        detail = app.members.member(members[name])
+        app.members.edit_member(EditMember(party_id=members[name], version=detail.version, name=f"Ex {name}"))
+        for contact in detail.contacts:
+            app.members.edit_contact(EditContact(contact_id=contact.id, first_name="Autre", last_name="Personne"))
+
+
+def change_mandates(app: Application, _members: dict[str, int]) -> None:
+    """End all mandates and add a president with a backdated mandate."""
+    for row in app.committees.mandates():
+        app.committees.end_mandate(EndMandate(mandate_id=row.id, ended_on=row.starts_on, reason="Erreur"))
+    other = next(body.id for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+    seated = {row.person_id for row in app.committees.mandates()}
+    choice = next(
+        (choice for choice in app.committees.person_choices() if choice.person_id not in seated),
+        app.committees.person_choices()[0],
+    )
+    app.committees.save_mandate(
+        SaveMandate(
+            body_id=other,
+            person_id=choice.person_id,
+            organisation_id=choice.organisation_id,
+            function=MandateFunction.PRESIDENT,
+            starts_on=date(2026, 9, 1),
+            planned_end_on=date(2030, 1, 1),
+        )
+    )
+
+
+CHANGES: tuple[Callable[[Application, dict[str, int]], None], ...] = (
+    change_statutes,
+    change_dues,
+    change_categories,
+    change_colleges,
+    change_states,
+    change_names,
+    change_mandates,
+)
+
+
+@pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.__name__)
+def test_an_assembly_held_tells_the_same_after_any_change(
+    app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
+) -> None:
+    meeting, members = hold_assembly(app, clock)
+    hours = (at(18, 31), at(18, 45), at(19, 20), at(19, 30))
+    before = picture(app, meeting, hours)
+    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
+    assert before["moments"][0].votes == 4
+    clock.instant += timedelta(days=40)
+    change(app, members)
+    clock.instant += timedelta(days=400)
+    after = picture(app, meeting, hours)
+    if change is change_names:  # a draft made years later may lack a civility, never a name or a figure
+        text = after.pop("minutes")
+        assert all(name in text for name in ("Claire Aubert", "Abeille Data", "Doyenne"))
+        del before["minutes"]
+    assert [name for name in before if before[name] != after[name]] == []
+
+
+@pytest.mark.parametrize("change", [change_statutes, change_mandates], ids=lambda change: change.__name__)
+def test_a_board_held_tells_the_same_after_any_change(
+    app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
+) -> None:
+    meeting, people, _figures = play(app, clock)
+    clock.instant = board_at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    hours = (board_at(15, 10), board_at(15, 30), board_at(16, 0), board_at(16, 15), board_at(17, 0))
+    before = picture(app, meeting, hours)
+    clock.instant += timedelta(days=40)
+    change(app, people)
+    clock.instant += timedelta(days=400)
+    after = picture(app, meeting, hours)
+    assert [name for name in before if before[name] != after[name]] == []

@@ -1,0 +1,25 @@
+"""Accueil says until when the prefecture is to be told."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from secretariat.features.association.rules import Territory
+from secretariat.features.dashboard.todos.prefecture_declaration_todos import find_pending_declaration
+
+AMENDED = date(2027, 6, 17)
+TERRITORY = next(iter(Territory))
+
+
+@pytest.mark.parametrize(("today", "is_late"), [(AMENDED, False), (date(2027, 9, 20), True)])
+def test_new_statutes_are_to_be_declared_within_three_months(today: date, is_late: bool) -> None:
+    due = find_pending_declaration((), [AMENDED], TERRITORY, today)
+    assert due is not None
+    assert (due.due_on, due.is_late, due.has_statutes, due.has_officers) == (date(2027, 9, 17), is_late, True, False)
+
+
+@pytest.mark.parametrize("today", [date(2027, 6, 16), date(2028, 6, 17)])
+def test_nothing_is_said_before_the_change_nor_long_after(today: date) -> None:
+    assert find_pending_declaration((), [AMENDED], TERRITORY, today) is None

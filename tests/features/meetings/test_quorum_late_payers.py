@@ -1,0 +1,226 @@
+"""A quorum counts the members of its base, late payers included or not as the statutes say (AGM-02)."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.model_base import Base
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
+from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.services.meetings_sample import MeetingSample, build_assembly, convoke, prepare
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, set_rule
+
+pytestmark = pytest.mark.both_databases
+
+VOTERS = ("Abeille", "Tramontane", "Perdue")
+
+
+def prepare_two_thirds(app: Application) -> MeetingSample:
+    """Require four members of five. Brume has not paid; Amie has no vote and is outside the base."""
+    sample = prepare(app)
+    set_rule(app, "quorum", "2/3", MeetingKind.ORDINARY)
+    return sample
+
+
+@pytest.fixture
+def sample(app: Application) -> MeetingSample:
+    return prepare_two_thirds(app)
+
+
+def open_with(app: Application, clock: FixedClock, sample: MeetingSample, *names: str) -> None:
+    clock.instant = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
+    for name in names:
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sample.meeting_id))
+    clock.instant += timedelta(minutes=5)
+
+
+def give_proxy(app: Application, sample: MeetingSample, giver: str = "Brume", holder: str = "Abeille") -> None:
+    app.proxies.record(
+        RecordProxy(meeting_id=sample.meeting_id, giver_id=sample.members[giver], holder_id=sample.members.get(holder))
+    )
+
+
+def read_quorum(app: Application, sample: MeetingSample) -> tuple[int, int, int | None]:
+    quorum = app.live_meeting.snapshot(sample.meeting_id).quorum
+    return quorum.counted, quorum.base, quorum.threshold
+
+
+def read_minutes(app: Application, sample: MeetingSample) -> str:
+    return " ".join(generate_minutes(app, sample.meeting_id).split())
+
+
+@pytest.mark.parametrize(
+    ("base", "expected"), [("roll", (5, 5, 4)), ("roll_up_to_date", (4, 4, 3)), ("votes", (4, 4, 3))]
+)
+def test_a_full_room_counts_the_whole_base(
+    app: Application, clock: FixedClock, sample: MeetingSample, base: str, expected: tuple[int, int, int]
+) -> None:
+    set_rule(app, "quorum_base", base, MeetingKind.ORDINARY)
+    open_with(app, clock, sample, *VOTERS, "Doyenne", "Brume", "Amie")
+    assert read_quorum(app, sample) == expected
+    assert app.live_meeting.snapshot(sample.meeting_id).votes == 4
+
+
+@pytest.mark.parametrize("is_represented", [False, True])
+def test_a_late_payer_makes_the_quorum_without_voting(
+    app: Application, clock: FixedClock, sample: MeetingSample, is_represented: bool
+) -> None:
+    meeting_id = sample.meeting_id
+    resolution = add_resolution(app, meeting_id)
+    if is_represented:
+        give_proxy(app, sample)
+    open_with(app, clock, sample, *VOTERS, *(() if is_represented else ("Brume",)))
+    app.voting.open_vote(resolution)
+    VotingSample(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
+    figures = app.voting.proclaim(resolution)
+    assert (figures.quorum.counted, figures.votes_present, figures.is_adopted) == (4, 3, True)
+    app.live_meeting.close_meeting(meeting_id)
+
+    minutes = read_minutes(app, sample)
+    assert "4 présents ou représentés sur 5, pour 4 requis" in minutes
+    assert f"{3 if is_represented else 4} membres présents en salle" in minutes
+    assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
+    sheet = app.minutes.attendance_sheet(meeting_id)
+    assert [total for _label, total in sheet.totals] == (
+        ["3", "0", "1", "3"] if is_represented else ["4", "0", "0", "3"]
+    )
+    assert [(row.name, row.votes) for row in sheet.rows[:2]] == [("Abeille Data", "1"), ("Atelier Brume", "—")]
+    assert ("sans droit de vote" in sheet.rows[0].proxies) is is_represented
+    presences = {row.party_id: row.presence for row in app.meetings.attendance(meeting_id)}
+    assert presences[sample.members["Brume"]] is (
+        AttendanceStatus.REPRESENTED if is_represented else AttendanceStatus.PRESENT
+    )
+
+
+def test_the_quorum_is_lost_when_a_late_payer_leaves(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    resolution = add_resolution(app, sample.meeting_id)
+    open_with(app, clock, sample, *VOTERS, "Brume")
+    assert read_quorum(app, sample) == (4, 5, 4)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=sample.meeting_id, party_id=sample.members["Brume"]))
+    with pytest.raises(NoQuorumError):
+        app.voting.open_vote(resolution)
+
+
+def test_a_holder_who_arrives_late_brings_a_late_payer_but_no_extra_vote(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    give_proxy(app, sample)
+    assert app.related_members.findings(sample.meeting_id).votes == 4
+    open_with(app, clock, sample, "Tramontane", "Perdue")
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
+    clock.instant += timedelta(minutes=5)
+    assert read_quorum(app, sample) == (4, 5, 4)
+    assert "(1 voix)" in " ".join(app.minutes.attendance_sheet(sample.meeting_id).rows[0].hours.split())
+    assert "Atelier Brume" in read_minutes(app, sample)
+
+
+@pytest.mark.parametrize(
+    ("rule", "value"), [("quorum_base", "roll_up_to_date"), ("quorum", None), ("quorum_counts_represented", False)]
+)
+def test_a_late_payers_proxy_is_refused_when_no_quorum_counts_it(
+    app: Application, sample: MeetingSample, rule: str, value: object
+) -> None:
+    set_rule(app, rule, value, MeetingKind.ORDINARY)
+    with pytest.raises(InvalidProxyError):
+        give_proxy(app, sample)
+
+
+def test_a_late_payers_proxy_counts_towards_the_holders_limit(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    set_rule(app, "max_proxies", 1, MeetingKind.ORDINARY)
+    set_rule(app, "blank_proxies", "shared", MeetingKind.ORDINARY)
+    give_proxy(app, sample)
+    give_proxy(app, sample, "Perdue", holder="")
+    open_with(app, clock, sample, "Abeille")
+    with pytest.raises(NoProxyToDistributeError):
+        app.proxies.distribute(sample.meeting_id)
+
+
+def test_each_part_of_a_mixed_assembly_counts_its_own_base(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    for kind, base in ((MeetingKind.MIXED, "roll_up_to_date"), (MeetingKind.EXTRAORDINARY, "roll")):
+        set_rule(app, "quorum", "2/3", kind)
+        set_rule(app, "quorum_base", base, kind)
+    mixed = MeetingSample(
+        members=sample.members, meeting_id=app.meetings.save_meeting(build_assembly(kind=MeetingKind.MIXED))
+    )
+    resolution = add_resolution(app, mixed.meeting_id, part=AssemblyPart.EXTRAORDINARY)
+    give_proxy(app, mixed)
+    open_with(app, clock, mixed, *VOTERS)
+    assert read_quorum(app, mixed) == (3, 4, 3)
+    quorum = app.voting.vote_detail(resolution).quorum
+    assert (quorum.counted, quorum.base) == (4, 5)
+
+
+def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application, sample: MeetingSample) -> None:
+    present = [sample.members[name] for name in (*VOTERS, "Brume", "Amie")]
+    app.meetings.record_presences(
+        present, RecordPresence(meeting_id=sample.meeting_id, party_id=present[0], presence=AttendanceStatus.PRESENT)
+    )
+    assert "4 présents ou représentés sur 5, pour 4 requis" in read_minutes(app, sample)
+    assert app.meetings.detail_and_roll(sample.meeting_id)[0].presences[AttendanceStatus.PRESENT] == 4
+    assert dict(build_minutes_document(app.meetings.minutes_draft(sample.meeting_id)).facts)["Quorum"].startswith("4 ")
+
+
+@pytest.mark.parametrize(("name", "is_mentioned"), [("Brume", True), ("Amie", False), ("Abeille", False)])
+def test_the_convocation_tells_a_late_payer_that_he_counts(
+    app: Application, sample: MeetingSample, tmp_path: Path, name: str, is_mentioned: bool
+) -> None:
+    convoke(app, sample.meeting_id, tmp_path / "letter.pdf", party_ids=[sample.members[name]])
+    letter = " ".join(" ".join(texts((tmp_path / "letter.pdf").read_bytes())).split())
+    assert ("vous comptez pour le quorum sans droit de vote" in letter) is is_mentioned
+
+
+def copy_rows(source: Path, target: Path) -> None:
+    """Fill a file of an older schema with the columns that it shares with ``source``."""
+    with raw_connection(source) as new, raw_connection(target, mode="rw") as old:
+        old.execute("PRAGMA foreign_keys=OFF")
+        for table in Base.metadata.tables:
+            if columns := [f'"{row[1]}"' for row in old.execute(f'PRAGMA table_info("{table}")')]:
+                rows = new.execute(f'SELECT {", ".join(columns)} FROM "{table}"')
+                old.executemany(f'REPLACE INTO "{table}" VALUES ({", ".join("?" * len(columns))})', rows)
+        old.execute("PRAGMA user_version=0")  # the checksum of the empty file no longer applies
+        old.commit()
+
+
+@pytest.mark.parametrize(("was_opened", "counted"), [(True, 3), (False, 4)])
+def test_only_a_meeting_opened_before_the_upgrade_keeps_its_figures(
+    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, was_opened: bool, counted: int
+) -> None:
+    source = tmp_path / "source.secretariat"
+    with closing(Application(Store.create(source, clock=clock))) as app:
+        sample = prepare_two_thirds(app)
+        app.meetings.freeze_roll(sample.meeting_id)
+        if was_opened:
+            open_with(app, clock, sample, *VOTERS, "Brume")
+    file = tmp_path / "old.secretariat"
+    create_at_revision("0026", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    copy_rows(source, file)
+    with closing(Application(Store.open(file, clock=clock))) as app:
+        if not was_opened:
+            open_with(app, clock, sample, *VOTERS, "Brume")
+        assert read_quorum(app, sample) == (counted, 5, 4)
+        assert f"{counted} présents ou représentés sur 5" in read_minutes(app, sample)

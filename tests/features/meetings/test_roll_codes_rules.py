@@ -1,0 +1,146 @@
+"""The codes of cards and pouvoirs: whatever the program prints it reads back, and it takes nothing else for its own."""
+
+from __future__ import annotations
+
+import inspect
+import random
+import string
+from collections.abc import Callable
+from datetime import date
+
+import pytest
+
+from secretariat.core.i18n import get_language, set_language
+from secretariat.features.association.rules import signed_qr_codes
+from secretariat.features.association.rules.signed_qr_codes import (
+    CodeRejectedError,
+    CodeStatus,
+    ScannedCodeVerifier,
+    build_card_code,
+    build_proxy_code,
+    compute_code_signature,
+    has_valid_signature,
+    is_code_or_prefix,
+    is_scanned_code,
+)
+
+KEY = "cle-de-test"
+READER = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
+GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01", "event_id": 58}
+# Whatever writes a code takes the association's key and gives a text; a new one is tried without being named here.
+WRITERS: dict[str, Callable[..., str]] = {
+    name: function
+    for name, function in inspect.getmembers(signed_qr_codes, inspect.isfunction)
+    if function.__module__ == signed_qr_codes.__name__
+    and not name.startswith("_")
+    and function is not compute_code_signature
+    and inspect.signature(function).return_annotation == "str"
+}
+# What a French computer makes of an American scanner's keys: as typed, and with the capital lock.
+FRENCH = str.maketrans("1234567890-AQWZM|", "&é\"'(-è_çà)QAZW?µ")
+FRENCH_LOCKED = str.maketrans("AQWZM|-", "qazw,*°")
+MAC = str.maketrans("1234567890-AQWZM|", "&é\"'(§è!çà)QAZW?£")
+
+
+def printed(writer: Callable[..., str], **changes: object) -> str:
+    return writer(**{name: {**GIVEN, **changes}[name] for name in inspect.signature(writer).parameters})
+
+
+def test_the_code_of_a_card_is_that_of_the_reference() -> None:
+    assert compute_code_signature(KEY, "ASSO1|M0042|20271231") == "P2WYDJD6GVKD62CH"
+    assert build_card_code(KEY, "0042", date(2027, 12, 31)) == "ASSO1|M0042|20271231|P2WYDJD6GVKD62CH"
+    assert set(WRITERS) == {"build_badge_code", "build_card_code", "build_proxy_code"}
+
+
+@pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)
+@pytest.mark.parametrize("number", ["0042", "0042-02", "M7", "2024-12", "a|b", "é1"])
+def test_every_code_that_is_printed_is_read_back(writer: Callable[..., str], number: str) -> None:
+    """EVENTS-04"""
+    parsed = READER.read_valid(printed(writer, number=number))
+    assert parsed is not None
+    assert (parsed.status, parsed.number, parsed.error) == (CodeStatus.GENUINE, number, None)
+
+
+@pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)
+@pytest.mark.parametrize(
+    "typed",
+    [
+        lambda code: code,
+        lambda code: f" {code}\r",
+        str.lower,
+        lambda code: code.translate(FRENCH),
+        lambda code: code.translate(MAC),
+        lambda code: code.lower().upper().translate(FRENCH_LOCKED).swapcase().lower(),
+    ],
+    ids=["plain", "spaces", "capital lock", "French keys", "French keys of a Mac", "French keys, capital lock"],
+)
+def test_a_scanner_is_understood_whatever_the_keyboard_of_the_computer(
+    writer: Callable[..., str], typed: Callable[[str], str]
+) -> None:
+    code = typed(printed(writer, number="0042-02"))
+    parsed = READER.read(code)
+    assert parsed is not None
+    assert (parsed.status, parsed.member_numbers) == (CodeStatus.GENUINE, ("0042-02", "0042"))
+    assert is_scanned_code(code)
+    assert all(is_code_or_prefix(code.strip()[:length]) for length in range(1, len(code.strip())))
+
+
+def test_every_other_code_is_refused_with_its_reason() -> None:
+    """EVENTS-04"""
+    before = get_language()
+    set_language("fr")
+    try:
+        expired = build_card_code(KEY, "0042", date(2026, 12, 31))
+        with pytest.raises(
+            CodeRejectedError, match=r"^Cette carte a expiré le 31 décembre 2026\W+cherchez plutôt le nom\.$"
+        ):
+            READER.read_valid(expired)
+        with pytest.raises(CodeRejectedError, match=r"une autre réunion \(2026-AGO-01\)"):
+            READER.read_valid(build_proxy_code(KEY, "2026-AGO-01", "0042"))
+        for forged in ("ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA", "POUV1|2027-AGO-01|0042|", "ASSO1|M0042", "POUV2|x|y"):
+            with pytest.raises(CodeRejectedError, match="n’a pas été établi par l’association"):
+                READER.read_valid(forged)
+    finally:
+        set_language(before)
+
+
+def test_a_card_is_worth_something_until_its_last_day() -> None:
+    code = build_card_code(KEY, "0042", date(2027, 6, 1))
+    assert READER.read_valid(code) is not None
+    tomorrow = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 2)).read(code)
+    assert tomorrow is not None
+    assert tomorrow.status is CodeStatus.EXPIRED
+
+
+@pytest.mark.parametrize("text", ["", "Martin", "0042", "Asso des parents", "ASSO", "Anne|Paul", "33", "Pouvreau"])
+def test_what_is_no_code_is_a_name_or_a_number(text: str) -> None:
+    assert READER.read_valid(text) is None
+    assert not is_scanned_code(text)
+
+
+def test_nothing_is_genuine_without_a_key() -> None:
+    assert not has_valid_signature("", build_card_code("", "0042", date(2027, 12, 31)))
+    parsed = ScannedCodeVerifier().read(build_card_code("", "0042", date(2027, 12, 31)))
+    assert parsed is not None
+    assert parsed.status is CodeStatus.UNKNOWN
+
+
+def test_no_changed_or_invented_code_says_anything_else_than_what_was_printed() -> None:
+    """EVENTS-04"""
+    chance = random.Random(7)
+    signs = string.ascii_letters + string.digits + "|-&é\"'(è_çà)µ?*,£ \0😀"
+    true = [printed(writer, number=number) for writer in WRITERS.values() for number in ("0042", "0042-02")]
+    meant = {(parsed.number, parsed.valid_until, parsed.meeting) for code in true if (parsed := READER.read(code))}
+    for _turn in range(20_000):
+        code = list(chance.choice(true))
+        for _change in range(chance.randint(1, 3)):
+            at = chance.randrange(len(code))
+            code[at : at + chance.randint(0, 2)] = chance.choices(signs, k=chance.randint(0, 2))
+            code = code or ["|"]
+        parsed = READER.read("".join(code))
+        if parsed is not None and parsed.status is not CodeStatus.UNKNOWN:
+            assert (parsed.number, parsed.valid_until, parsed.meeting) in meant
+        invented = f"ASSO1|M0042|20271231|{''.join(chance.choices(string.ascii_uppercase + '234567', k=16))}"
+        refused = READER.read(invented)
+        assert refused is not None
+        assert refused.status is CodeStatus.UNKNOWN

@@ -1,0 +1,264 @@
+"""Who may vote and why not, what the quorum asks for, and when convocations must leave."""
+
+from __future__ import annotations
+
+from datetime import date
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.features.association.rules import MeetingKind, NoticeMode, QuorumBase, Territory, VotingRightsCutoff
+from secretariat.features.meetings.documents.minutes_and_attendance_sheet import format_quorum_result
+from secretariat.features.meetings.rows import MeetingAttendanceRow
+from secretariat.features.meetings.rules import (
+    AttendanceStatus,
+    Reason,
+    Voter,
+    build_electoral_roll,
+    compute_attendance_weights,
+    compute_convocation_deadline,
+    compute_quorum_figures,
+    compute_roll_reference_date,
+    find_convocation_gaps,
+    format_meeting_reference,
+)
+from secretariat.features.meetings.text import (
+    explain_quorum,
+    explain_sending_deadline,
+    format_no_vote,
+    format_quorum_summary,
+    format_sending_deadline,
+    format_sending_title,
+)
+from tests.helpers.rules.roll import DAY, voter
+from tests.helpers.statutes import usual_statutes
+
+UNPAID: Reason = ("{year} dues unpaid", {"year": "2026"})
+
+
+def roll(*voters: Voter, requires: bool = True) -> list[tuple[bool, int, list[str]]]:
+    entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=requires)
+    return [(entry.may_vote, entry.votes, [message for message, _values in entry.reasons]) for entry in entries]
+
+
+def test_a_member_up_to_date_votes_with_the_votes_of_the_category() -> None:
+    assert roll(voter(votes=3)) == [(True, 3, [])]
+
+
+def test_a_member_who_has_not_paid_votes_unless_the_statutes_ask_for_it() -> None:
+    assert roll(voter(unpaid=UNPAID), requires=False) == [(True, 1, [])]
+    assert roll(voter(unpaid=UNPAID)) == [(False, 0, ["{year} dues unpaid"])]
+
+
+def test_the_reason_is_said_in_words() -> None:
+    entry = build_electoral_roll([voter(unpaid=UNPAID)], reference_on=DAY, requires_up_to_date=True)[0]
+    assert format_no_vote(entry.reasons) == "ne vote pas\u00a0: cotisation 2026 impayée"
+
+
+def test_a_category_without_a_vote_is_not_asked_for_its_dues() -> None:
+    (line,) = roll(voter(is_voting_category=False, unpaid=UNPAID))
+    assert line == (False, 0, ["category “{category}” without a vote"])
+
+
+def test_who_joins_after_the_reference_day_does_not_vote_but_who_joins_that_day_does() -> None:
+    assert roll(voter(joined_on=DAY)) == [(True, 1, [])]
+    assert not roll(voter(joined_on=date(2027, 6, 18)))[0][0]
+
+
+def test_a_suspended_member_is_listed_with_every_reason() -> None:
+    (line,) = roll(voter(is_suspended=True, unpaid=UNPAID))
+    assert line[2] == ["membership suspended", "{year} dues unpaid"]
+
+
+@pytest.mark.parametrize(
+    ("day", "convened_on", "fixed_on", "expected"),
+    [
+        (VotingRightsCutoff.MEETING, None, None, DAY),
+        (VotingRightsCutoff.CONVOCATION, None, None, date(2027, 5, 20)),
+        (VotingRightsCutoff.CONVOCATION, date(2027, 5, 18), None, date(2027, 5, 18)),
+        (VotingRightsCutoff.FIXED, None, date(2027, 6, 1), date(2027, 6, 1)),
+        (VotingRightsCutoff.FIXED, None, None, DAY),
+    ],
+)
+def test_dues_are_looked_at_on_the_day_of_the_statutes(
+    day: VotingRightsCutoff, convened_on: date | None, fixed_on: date | None, expected: date
+) -> None:
+    reference_date = compute_roll_reference_date(
+        usual_statutes(reference_day=day),
+        held_on=DAY,
+        convened_on=convened_on,
+        fixed_on=fixed_on,
+        today=date(2027, 5, 20),
+    )
+    assert reference_date == expected
+
+
+def test_184_members_of_whom_6_may_not_vote_need_45() -> None:
+    voters = [voter(rank, unpaid=UNPAID if rank <= 6 else None) for rank in range(1, 185)]
+    statutes = usual_statutes(
+        quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, articles={"quorum": "art. 12"}
+    )
+    figures = compute_quorum_figures(build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
+    assert (figures.base, figures.threshold) == (178, 45)
+    sentence = format_quorum_summary(figures)
+    assert sentence.startswith("178 voix\u00a0: 184 adhérents moins 6 sans droit de vote.")
+    assert "soit 45" in sentence
+    assert "art. 12" in sentence
+    assert any("178 × 1 / 4" in step for step in explain_quorum(figures))
+
+
+@given(st.integers(0, 40), st.integers(0, 40), st.integers(1, 5))
+def test_the_base_of_the_quorum_follows_the_statutes(paid: int, unpaid: int, votes: int) -> None:
+    voters = [voter(rank, votes=votes) for rank in range(paid)]
+    voters += [voter(100 + rank, votes=votes, unpaid=UNPAID) for rank in range(unpaid)]
+    entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
+    bases = {
+        base: compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 3), quorum_base=base)).base
+        for base in QuorumBase
+    }
+    assert bases == {
+        QuorumBase.ROLL: paid + unpaid,
+        QuorumBase.ROLL_UP_TO_DATE: paid,
+        QuorumBase.VOTES: paid * votes,
+    }
+
+
+def test_members_without_a_right_to_vote_are_in_no_quorum() -> None:
+    voters = [
+        voter(1),
+        voter(2, unpaid=UNPAID),
+        voter(3, is_voting_category=False),
+        voter(4, is_suspended=True),
+        voter(5, joined_on=date(2027, 6, 18)),
+    ]
+    entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
+    assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).base == 2
+    assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).member_count == 5
+
+
+def present(votes: int, presence: AttendanceStatus = AttendanceStatus.PRESENT) -> MeetingAttendanceRow:
+    return MeetingAttendanceRow(
+        key="",
+        attendance_id=None,
+        party_id=None,
+        number="",
+        name="",
+        organisation="",
+        title="",
+        sort_key="",
+        presence=presence,
+        represented_by="",
+        votes=votes,
+    )
+
+
+def test_a_quorum_of_votes_is_reached_with_votes() -> None:
+    entries = build_electoral_roll([voter(1, votes=6), voter(2, votes=1)], reference_on=DAY, requires_up_to_date=True)
+    figures = compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES))
+    assert format_quorum_result(figures, (present(6),)).startswith("6 sur 7, pour 4 requis")
+    assert "non atteint" in format_quorum_result(figures, (present(1), present(6, AttendanceStatus.EXCUSED)))
+
+
+def test_without_a_quorum_in_the_statutes_none_is_invented() -> None:
+    figures = compute_quorum_figures(
+        build_electoral_roll([voter()], reference_on=DAY, requires_up_to_date=True), usual_statutes()
+    )
+    assert figures.threshold is None
+    assert "quorum" in format_quorum_summary(figures)
+
+
+def limit(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # type: ignore[no-untyped-def]
+    return compute_convocation_deadline(
+        DAY, usual_statutes(notice_days=days, notice_mode=mode), Territory.METROPOLE, today
+    )
+
+
+def test_the_last_sending_day_is_explained_in_words() -> None:
+    deadline = limit(date(2027, 6, 1))
+    assert format_sending_title(deadline) == "Envoyer aujourd’hui au plus tard"
+    assert format_sending_deadline(deadline, DAY) == (
+        "Quinze jours francs avant le 17 juin\u00a0: dernier envoi le mardi 1er juin."
+    )
+
+
+def test_a_day_that_is_not_worked_moves_back_and_says_so() -> None:
+    deadline = limit(date(2027, 5, 1), days=30)
+    assert (deadline.raw_on, deadline.last_on) == (date(2027, 5, 17), date(2027, 5, 14))
+    assert len(explain_sending_deadline(deadline, DAY)) == 4
+
+
+def test_being_late_is_a_plain_warning_with_the_days_left() -> None:
+    deadline = limit(date(2027, 6, 3))
+    assert deadline.is_late
+    assert deadline.notice_given == 13
+    assert "13 jours" in format_sending_deadline(deadline, DAY)
+    assert format_sending_title(deadline) == "Trop tard pour le délai des statuts"
+
+
+def test_what_a_convocation_lacks_is_enumerated() -> None:
+    complete = {
+        "association": "Arvenne",
+        "seat_city": "Clermont",
+        "place": "Salle",
+        "video_link": "",
+        "agenda_count": 1,
+        "signatory_count": 1,
+    }
+    assert find_convocation_gaps(**complete) == ()  # type: ignore[arg-type]
+    lacking = {
+        **complete,
+        "association": "",
+        "seat_city": "",
+        "place": "",
+        "agenda_count": 0,
+        "signatory_count": 0,
+    }
+    assert len(find_convocation_gaps(**lacking)) == 5  # type: ignore[arg-type]
+    assert find_convocation_gaps(**{**complete, "place": "", "video_link": "https://v.example"}) == ()  # type: ignore[arg-type]
+
+
+def test_references_read_year_series_number() -> None:
+    assert format_meeting_reference(MeetingKind.ORDINARY, 2027, 1) == "2027-AGO-01"
+
+
+def test_attendance_weighs_members_with_a_vote_or_votes_where_they_are_the_base() -> None:
+    attended = [
+        (AttendanceStatus.PRESENT, 1),
+        (AttendanceStatus.PRESENT, 0),
+        (AttendanceStatus.PRESENT, 3),
+        (AttendanceStatus.REPRESENTED, 2),
+    ]
+    by_members = compute_attendance_weights(attended, QuorumBase.ROLL)
+    by_votes = compute_attendance_weights(attended, QuorumBase.VOTES)
+    assert (by_members[AttendanceStatus.PRESENT], by_members[AttendanceStatus.REPRESENTED]) == (2, 1)
+    assert (by_votes[AttendanceStatus.PRESENT], by_votes[AttendanceStatus.REPRESENTED]) == (4, 2)
+    assert set(by_members) == set(AttendanceStatus)
+
+
+def test_a_member_votes_after_the_months_of_the_statutes_to_the_day() -> None:
+    voters = [voter(1, joined_on=date(2026, 12, 17)), voter(2, joined_on=date(2026, 12, 18)), voter(3)]
+    entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True, seniority_months=6)
+    assert [entry.may_vote for entry in entries] == [True, False, True]
+    assert format_no_vote(entries[1].reasons) == (
+        "ne vote pas\u00a0: adhérent depuis moins des 6 mois que demandent les statuts"
+    )
+    assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).base == 2
+
+
+def test_a_member_the_board_has_not_admitted_votes_unless_the_statutes_ask_for_it() -> None:
+    undecided = voter(is_admission_decided=False)
+    assert build_electoral_roll([undecided], reference_on=DAY, requires_up_to_date=True)[0].may_vote
+    (entry,) = build_electoral_roll([undecided], reference_on=DAY, requires_up_to_date=True, admissions_by_board=True)
+    assert not entry.may_vote
+    assert entry.awaits_admission
+
+
+def test_the_quorum_sentence_names_a_base_that_is_not_the_votes() -> None:
+    voters = [voter(rank, unpaid=UNPAID if rank <= 11 else None) for rank in range(1, 31)]
+    statutes = usual_statutes(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL)
+    figures = compute_quorum_figures(build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
+    assert "Le quorum se calcule sur 30 membres. Un quart au moins, soit 8" in " ".join(
+        format_quorum_summary(figures).split()
+    )

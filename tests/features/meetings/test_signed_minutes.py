@@ -1,0 +1,240 @@
+"""From the signature on, nothing that the minutes print changes: only the seal and the erratum are left."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from datetime import date, time
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import get_language, set_language
+from secretariat.db.change_journal import journal_change
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import (
+    RecordPresence,
+    SaveAgendaItem,
+    SaveDocument,
+    SaveMeeting,
+    SaveMinutes,
+)
+from secretariat.features.meetings.live_meeting.commands import (
+    CorrectRoll,
+    MeetingCheckIn,
+    MeetingCheckOut,
+    OpenLiveMeeting,
+    TakeNote,
+)
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.service.minutes_lock import MinutesLockedError
+from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from tests.helpers.minute_book import seal_minutes, sealed_pdf
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services import meetings_sample
+from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
+from tests.helpers.services.voting_sample import add_resolution
+from tests.helpers.tables import assert_undoable, dump_tables
+
+Writes = dict[str, Callable[[], object]]
+
+
+@pytest.fixture(autouse=True)
+def french() -> Iterator[None]:
+    before = get_language()
+    set_language("fr")
+    yield
+    set_language(before)
+
+
+def sign(app: Application, meeting: int) -> None:
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    app.minute_book.sign(meeting)
+
+
+def sign_as_formerly(app: Application, meeting: int) -> None:
+    """Mark minutes as signed and approved without checks or archiving, as earlier versions did."""
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    with app.store.write("Signed") as unit:
+        unit.get(Meeting, meeting).minutes_state = MinutesState.APPROVED
+        minutes = unit.session.scalars(select(MeetingMinutes).where(MeetingMinutes.meeting_id == meeting)).one()
+        minutes.approved_on = minutes.signed_on = date(2027, 6, 17)
+
+
+def close(app: Application, clock: FixedClock, meeting: int) -> None:
+    app.voting.mark_not_put_to_vote(app.voting.resolutions(meeting)[0].id, "Faute de temps")
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+
+
+def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
+    """Open a board meeting with every kind of record; return its id and the write operations to test."""
+    meeting, people = prepare_board(app)
+    item, _other = (
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title)) for title in ("Budget", "Projet")
+    )
+    document = app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes"))
+    proxy = app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"])).id
+    running, waiting = add_resolution(app, meeting, "Budget"), add_resolution(app, meeting, "Projet")
+    body = app.committees.committees()[0].id
+    election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title="Bureau"))
+    candidate = app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Maud"]))
+    check_in_all_and_open(app, clock, meeting, {name: id_ for name, id_ in people.items() if name != "Hugo"})
+    guest = app.meetings.record_presence(
+        RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, name="Zoé")
+    )
+    note = app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Une note."))
+    app.voting.open_vote(running)
+    presence = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.EXCUSED, party_id=people["Hugo"])
+    officers = OpenLiveMeeting(meeting_id=meeting, chaired_by="Un autre")
+    arrival = MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"])
+    mark = MarkVoted(resolution_id=running, party_ids=(people["Léa"],))
+    correction = CorrectRoll(meeting_id=meeting, party_id=people["Léa"], may_vote=False, reason="Erreur")
+    return meeting, {
+        "title, day and place": lambda: app.meetings.save_meeting(
+            SaveMeeting(
+                meeting_id=meeting, kind=MeetingKind.BOARD, held_on=date(2027, 6, 18), starts=time(15), title="Autre"
+            )
+        ),
+        "a new item": lambda: app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Ajouté")),
+        "an item": lambda: app.meetings.save_agenda_item(
+            SaveAgendaItem(meeting_id=meeting, title="Changé", item_id=item)
+        ),
+        "the order of items": lambda: app.meetings.move_agenda_item(item, 2),
+        "an item less": lambda: app.meetings.remove_agenda_item(item),
+        "an offered item": lambda: app.planning.accept_suggestions(
+            AcceptAgendaSuggestions(meeting_id=meeting, keys=("approval",))
+        ),
+        "decisions carried over": lambda: app.decisions.add_follow_up_item(meeting),
+        "a document": lambda: app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport")),
+        "a document less": lambda: app.meetings.remove_document(document),
+        "minutes": lambda: app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Autre")),
+        "a presence": lambda: app.meetings.record_presence(presence),
+        "several presences": lambda: app.meetings.record_presences((people["Hugo"],), presence),
+        "a presence less": lambda: app.meetings.remove_presence(guest),
+        "officers": lambda: app.live_meeting.change_officers(officers),
+        "the roll": lambda: app.live_meeting.correct_roll(correction),
+        "an arrival": lambda: app.live_meeting.check_in(arrival),
+        "arrivals": lambda: app.live_meeting.check_in_all(meeting, (arrival,)),
+        "a departure": lambda: app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Léa"])),
+        "a suspension": lambda: app.live_meeting.pause(meeting),
+        "the closing": lambda: app.live_meeting.close_meeting(meeting),
+        "a note": lambda: app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Une autre.")),
+        "a note less": lambda: app.live_meeting.remove_note(note),
+        "a pouvoir": lambda: app.proxies.record(
+            RecordProxy(meeting_id=meeting, giver_id=people["Inès"], holder_id=people["Paul"])
+        ),
+        "a pouvoir withdrawn": lambda: app.proxies.withdraw(proxy),
+        "a pouvoir less": lambda: app.proxies.remove(proxy),
+        "a new resolution": lambda: add_resolution(app, meeting, "Nouvelle"),
+        "a resolution": lambda: add_resolution(app, meeting, "Changée", resolution_id=waiting),
+        "a resolution not put": lambda: app.voting.mark_not_put_to_vote(waiting, "Faute de temps"),
+        "a way of voting": lambda: app.voting.set_method(waiting, VoteProcedure.ROLL_CALL),
+        "who steps aside": lambda: app.voting.recuse(waiting, people["Léa"]),
+        "an opened vote": lambda: app.voting.open_vote(waiting),
+        "counts": lambda: app.voting.record_counts(RecordCounts(resolution_id=running, counts=())),
+        "a mark": lambda: app.voting.mark_voted(mark),
+        "a result": lambda: app.voting.proclaim(running),
+        "a new election": lambda: app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1)),
+        "an election less": lambda: app.voting.remove_election(election),
+        "a candidate": lambda: app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Paul"])),
+        "a candidate less": lambda: app.voting.withdraw_candidate(candidate),
+        "a round": lambda: app.voting.open_round(election),
+        "the end of an election": lambda: app.voting.close_election(election),
+    }
+
+
+def test_nothing_that_signed_minutes_print_is_written(app: Application, clock: FixedClock) -> None:
+    meeting, writes = every_write(app, clock)
+    sign_as_formerly(app, meeting)
+    before = dump_tables(app.store)
+    for what, write in writes.items():
+        with pytest.raises(MinutesLockedError, match="signé"):
+            write()
+        assert dump_tables(app.store) == before, what
+
+
+def test_nothing_of_a_held_meeting_with_signed_minutes_is_written(app: Application, clock: FixedClock) -> None:
+    meeting, writes = every_write(app, clock)
+    close(app, clock, meeting)
+    sign(app, meeting)
+    before = dump_tables(app.store)
+    for what, write in writes.items():
+        with pytest.raises(UserError):
+            write()
+        assert dump_tables(app.store) == before, what
+
+
+def test_a_signed_draft_is_neither_convened_nor_is_its_roll_frozen(app: Application) -> None:
+    meeting = meetings_sample.prepare(app).meeting_id
+    sign_as_formerly(app, meeting)
+    with app.store.write("Not convened") as unit:
+        unit.get(Meeting, meeting).state = MeetingState.DRAFT
+    for write in (app.meetings.convene, app.meetings.freeze_roll):
+        with pytest.raises(MinutesLockedError):
+            write(meeting)
+
+
+def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
+    app: Application, clock: FixedClock
+) -> None:
+    sample = meetings_sample.prepare(app)
+    meeting, members = sample.meeting_id, sample.members
+    clock.instant = at(18, 0)
+    for name in ("Abeille", "Doyenne"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
+    app.live_meeting.open_meeting(
+        OpenLiveMeeting(meeting_id=meeting, chair_id=members["Abeille"], chaired_by="Claire Aubert")
+    )
+    clock.instant = at(19, 30)
+    app.live_meeting.close_meeting(meeting)
+    sign(app, meeting)
+    with pytest.raises(MinutesLockedError):
+        app.meetings.record_presence(
+            RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, party_id=members["Brume"])
+        )
+    seal_minutes(app, meeting)
+    printed = flat(" ".join(texts(sealed_pdf(app, meeting))))
+    assert "Présents (2)" in printed
+    assert "Brume" not in printed.partition("Absents")[0]
+
+
+def test_a_signature_is_taken_back_and_made_again(app: Application, clock: FixedClock) -> None:
+    meeting, _writes = every_write(app, clock)
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    with pytest.raises(UserError, match="encore ouverte"):
+        app.minute_book.sign(meeting, is_held=True)
+    close(app, clock, meeting)
+    assert_undoable(app, lambda: app.minute_book.sign(meeting))
+
+
+def test_a_meeting_is_still_recorded_as_held_after_the_signature(app: Application, clock: FixedClock) -> None:
+    meeting, _writes = every_write(app, clock)
+    sign_as_formerly(app, meeting)
+    assert_undoable(app, lambda: app.meetings.end_meeting(meeting, MeetingState.CLOSED))
+    app.minute_book.seal(meeting)
+    assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
+
+
+def test_no_older_action_is_taken_back_under_a_signature(app: Application, clock: FixedClock) -> None:
+    meeting, _writes = every_write(app, clock)
+    close(app, clock, meeting)
+    sign(app, meeting)
+    tables = ("attendance", "agenda_item", "meeting_document", "proxy", "sitting_note", "movement")
+    with app.store.read() as unit:
+        query = select(journal_change.c.entry_id).where(journal_change.c.table_name.in_(tables)).distinct()
+        touching = sorted(unit.session.scalars(query))
+    before = dump_tables(app.store)
+    errors = []
+    for entry_id in touching:
+        with pytest.raises(UserError) as refused:
+            app.undo(entry_id)
+        errors.append(type(refused.value))
+    assert errors.count(MinutesLockedError) > 15
+    assert dump_tables(app.store) == before

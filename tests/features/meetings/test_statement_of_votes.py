@@ -1,0 +1,108 @@
+"""Minutes and extracts hold their votes as data, which outlives the program."""
+
+from __future__ import annotations
+
+import csv
+import io
+from dataclasses import replace
+
+import pypdf
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.meetings.voting.commands import RecordRound
+from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.rules.voting_methods import mentions, versions
+from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board
+from tests.helpers.services.voting_elections import add_election, stand
+from tests.helpers.services.voting_methods import HOURS, VERSIONS, count, opened
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
+
+
+def held(pdf: bytes) -> list[tuple[str, ...]]:
+    """Return the rows of the PDF's ``votes.csv`` attachment, without the first two columns."""
+    assert read_tagged_elements(pdf)
+    (data,) = pypdf.PdfReader(io.BytesIO(pdf)).attachments["votes.csv"]
+    headers, *lines = csv.reader(io.StringIO(data.decode("utf-8-sig")), delimiter=";")
+    assert headers[2:] == ["N°", "Objet", "Tour", "Proposition ou candidature", "Choix", "Voix", "Résultat du vote"]
+    return [tuple(line[2:]) for line in lines]
+
+
+def minutes(board: VotingSample) -> bytes:
+    file = io.BytesIO()
+    board.app.minute_book.print_minutes(board.meeting, file)
+    return file.getvalue()
+
+
+def counted(board: VotingSample) -> list[tuple[str, ...]]:
+    """Round, option, choice, votes and result of the lines that count something."""
+    return [line[2:] for line in held(minutes(board)) if line[5] not in ("", "0")]
+
+
+def test_minutes_hold_every_vote_and_an_extract_its_own(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    app.voting.open_vote(board.resolution)
+    board.vote(13, 3, 1)
+    app.voting.proclaim(board.resolution)
+    add_resolution(app, board.meeting, "=SOMME(A1)")
+    assert counted(board) == [
+        ("1", "", "Pour", "13", "Adoptée"),
+        ("1", "", "Contre", "3", "Adoptée"),
+        ("1", "", "Abstention", "1", "Adoptée"),
+    ]
+    assert held(minutes(board))[-1] == ("2", "'=SOMME(A1)", "", "", "", "", "À voter")
+    file = io.BytesIO()
+    app.minute_book.print_extract(board.meeting, [1], file)
+    assert {line[0] for line in held(file.getvalue())} == {"1"}
+
+
+def test_each_round_between_versions_is_held_with_the_final_vote(app: Application, clock: FixedClock) -> None:
+    board = opened(app, clock, replace(VERSIONS, has_final_vote=True))
+    for tally in (versions(6, 8, 3), versions(9, 8)):
+        count(board, tally)
+        app.voting.proclaim(board.resolution)
+    board.vote(15, 2)
+    app.voting.proclaim(board.resolution)
+    assert counted(board) == [
+        ("1", "A. Trois collèges.", "Pour", "6", "Non retenue"),
+        ("1", "B. Deux *collèges*.", "Pour", "8", "Non retenue"),
+        ("1", "C. Un seul collège.", "Pour", "3", "Non retenue"),
+        ("2", "A. Trois collèges.", "Pour", "9", "Retenue"),
+        ("2", "B. Deux *collèges*.", "Pour", "8", "Non retenue"),
+        ("3", "A", "Pour", "15", "Adoptée"),
+        ("3", "A", "Contre", "2", "Adoptée"),
+    ]
+
+
+def test_mentions_are_held_by_their_words(app: Application, clock: FixedClock) -> None:
+    board = opened(app, clock, HOURS)
+    count(board, mentions((0, 17, 0, 0, 0), (9, 0, 0, 0, 8), (0, 0, 0, 17, 0)))
+    app.voting.proclaim(board.resolution)
+    assert [line[1:] for line in counted(board)] == [
+        ("A. 7 h à 20 h", "Bien", "17", "Non retenue"),
+        ("B. 7 h à 22 h", "Très bien", "9", "Retenue"),
+        ("B. 7 h à 22 h", "À rejeter", "8", "Retenue"),
+        ("C. Avec un badge", "Insuffisant", "17", "Non retenue"),
+    ]
+
+
+def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock, candidates_approved=True)
+    election = add_election(board, seats=1)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    round_ = app.voting.open_round(election)
+    app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 15}, against={hugo: 11}))
+    app.voting.close_round(round_)
+    assert sorted(("Léa" in option, *rest) for _round, option, *rest in counted(board)) == [
+        (False, "Contre", "11", ""),
+        (False, "Pour", "5", ""),
+        (False, "Total des bulletins", "17", ""),
+        (True, "Pour", "15", "Obtient un siège"),
+    ]
+
+
+def test_minutes_without_a_vote_hold_nothing(app: Application, clock: FixedClock) -> None:
+    meeting, people = prepare_board(app)
+    check_in_all_and_open(app, clock, meeting, people)
+    board = VotingSample(app=app, meeting=meeting, people=people, resolution=0)
+    assert not pypdf.PdfReader(io.BytesIO(minutes(board))).attachments

@@ -1,0 +1,389 @@
+"""Where the statutes are silent the law applies, and what they say is applied (decision 046)."""
+
+from __future__ import annotations
+
+import re
+from datetime import date, timedelta
+from fractions import Fraction
+from io import BytesIO
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import set_language
+from secretariat.features.association.commands import CreateAssociation, SetStatute
+from secretariat.features.association.models import StatuteParameter
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
+from secretariat.features.meetings.minutes.commands import CorrectMovement, RecordExternalConvocation
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.planning.commands import CallSecondMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.service.agenda_and_documents import ReservedSubjectError
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
+from secretariat.features.meetings.statutes.service import EffectiveDateConflictError
+from secretariat.features.meetings.text import format_sending_deadline, format_sending_title
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.members.models import Category, Party
+from secretariat.features.members.rules import Channel
+from secretariat.pdf.merge_and_sanitize import UnreadablePdfError
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.proofreading import extract_pdf_text, proofread_letter
+from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.evoting_sample import FILES, build_vote_file, prepare_evoting
+from tests.helpers.services.meetings_sample import (
+    COMPANIES,
+    HELD_ON,
+    MeetingSample,
+    build_assembly,
+    convoke,
+    mark_convocations_sent,
+    prepare,
+)
+from tests.helpers.services.voting_sample import VotingSample, add_resolution
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.tables import assert_undoable
+
+# How papers give a rule. That the statutes ask for no quorum is no rule, and neither is the law's majority.
+RULES = re.compile(
+    r"art\.|article|au plus par|à jour de|jours? francs?|quinze jours|deux tiers|la moitié|suffrages exprimés|"
+    r"prépondérante|seconde assemblée|Quorum\.|Majorité\.|n’est pas compté|selon les statuts|des statuts",
+)
+
+
+@pytest.fixture
+def no_rules(app: Application) -> MeetingSample:
+    """Create the small association, without any recorded rule."""
+    set_language("fr")
+    sample = prepare(app)
+    with app.store.write("No rules") as unit:
+        for row in unit.session.scalars(select(StatuteParameter)).all():
+            unit.delete(row)
+    return sample
+
+
+def record_answers(app: Application, text: str, since: date = SINCE) -> None:
+    for command in parse_answers(TEXTS.get(text, text), since):
+        if command.lines:
+            app.statutes.record_answer(command)
+
+
+def letter(app: Application, meeting_id: int) -> str:
+    text = app.meetings.convocation_letters(meeting_id, is_erratum=False, with_candidates=False)
+    pages = BytesIO()
+    text.write_pages(pages, text.addressees[:1], ())
+    return " ".join(extract_pdf_text(pages.getvalue()).split())
+
+
+def item(app: Application, meeting_id: int, title: str) -> int:
+    """Add an agenda item with a resolution and return the resolution's id."""
+    added = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, ballot=Ballot.OPEN))
+    return add_resolution(app, meeting_id, title, agenda_item_id=added, text="L’assemblée l’approuve.")
+
+
+def sit(app: Application, clock: FixedClock, meeting_id: int, *party_ids: int) -> None:
+    clock.instant = at(18, 30)
+    for party_id in party_ids:
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=party_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chair_id=party_ids[0], secretary="Paul Roy"))
+
+
+def test_an_association_that_records_nothing_meets_by_the_law_and_no_paper_gives_it_a_rule(
+    app: Application, clock: FixedClock, no_rules: MeetingSample
+) -> None:
+    """MEETINGS-06"""
+    meeting, members = no_rules.meeting_id, no_rules.members
+    resolution = item(app, meeting, "Budget")
+    text = app.meetings.convocation_letters(meeting, is_erratum=False, with_candidates=False)
+    documents = {"convocation and proxy form": letter(app, meeting)}
+    documents |= {
+        f"message to {addressee.name}": " ".join(proofread_letter(text, addressee, 1))
+        for addressee in text.addressees
+        if addressee.email
+    }
+    documents["roll"] = " ".join(str(entry.reasons) for entry in app.meetings.roll(meeting).entries)
+    convoke(app, meeting, party_ids=[members[name] for name in ("Abeille", "Brume", "Tramontane", "Doyenne", "Amie")])
+    mark_convocations_sent(app, meeting)
+    for giver in ("Abeille", "Tramontane", "Doyenne", "Perdue"):
+        app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members[giver], holder_id=members["Brume"]))
+    sit(app, clock, meeting, members["Brume"])
+    assert app.live_meeting.snapshot(meeting).votes_of(members["Brume"]) == 5, (
+        "she has not paid, and holds four proxies"
+    )
+    app.voting.open_vote(resolution)
+    VotingSample(app=app, meeting=meeting, people=members, resolution=resolution).vote(2, 1, 2)
+    assert app.voting.proclaim(resolution).is_adopted
+    app.live_meeting.close_meeting(meeting)
+    prints = {
+        "attendance sheet": lambda to: app.minutes.print_attendance_sheet(meeting, to),
+        "minutes": lambda to: app.minute_book.print_minutes(meeting, to),
+        "extract": lambda to: app.minute_book.print_extract(meeting, [1], to),
+        "decisions": lambda to: app.minutes.print_decisions(meeting, to),
+        "voting papers": lambda to: app.minutes.print_resolution_ballots(meeting, to, [1]),
+    }
+    for name, write in prints.items():
+        write(pages := BytesIO())
+        documents[name] = " ".join(extract_pdf_text(pages.getvalue()).split())
+    assert "plus de voix pour que de voix contre" in documents["minutes"]
+    assert {name: RULES.findall(content) for name, content in documents.items() if RULES.search(content)} == {}
+
+
+@pytest.mark.parametrize("name", TEXTS)
+def test_real_statutes_are_recorded_and_read_back(app: Application, name: str) -> None:
+    set_language("fr")
+    app.association.create_association(CreateAssociation(name="Amis"))
+    record_answers(app, name)
+    read = app.statutes.interview().answers
+    for command in parse_answers(TEXTS[name]):
+        for key, filled in command.lines.items():
+            line = QUESTIONS_BY_KEY[command.question].line(key)
+            assert line.format_sentence(read[command.question].lines[key]) == line.format_sentence(filled)
+
+
+def test_a_notice_that_nobody_recorded_is_advice(app: Application, no_rules: MeetingSample) -> None:
+    near = build_assembly(held_on=app.today + timedelta(days=3), proxies_due_on=None, proxies_due_at=None)
+    soon = app.meetings.detail(app.meetings.save_meeting(near))
+    assert format_sending_title(soon.sending) == "Envoyer sans attendre"
+    assert "délai raisonnable" in format_sending_deadline(soon.sending, soon.held_on)
+    assert not any(deadline.breaks_rule for deadline in app.planning.plan(soon.id).deadlines)
+    text = app.meetings.convocation_letters(soon.id)
+    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai court", "warn"), True)
+
+
+def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
+    app: Application, clock: FixedClock, no_rules: MeetingSample
+) -> None:
+    sit(app, clock, no_rules.meeting_id, no_rules.members["Brume"])
+    assert "statuts" not in generate_minutes(app, no_rules.meeting_id)
+    app.statutes.record_answer(AnswerQuestion(question="quorum", effective_on=SINCE))
+    assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
+    voted = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/2", effective_on=app.today)
+    app.association.set_statute(voted)
+    assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
+
+
+@pytest.mark.parametrize(("days", "expected"), [(30, []), (8, [False])])
+def test_a_convocation_written_into_the_minutes_is_held_against_the_notice(
+    app: Application, clock: FixedClock, days: int, expected: list[bool]
+) -> None:
+    set_language("fr")
+    sample = prepare(app)
+    sit(app, clock, meeting := sample.meeting_id, sample.members["Abeille"], sample.members["Doyenne"])
+    app.minutes.record_external_convocation(
+        RecordExternalConvocation(meeting_id=meeting, sent_on=HELD_ON - timedelta(days), channel=None)
+    )
+    assert [check.is_required for check in app.minutes.checks(meeting) if "délai" in check.text] == expected
+
+
+def test_who_is_imported_without_a_day_stood_for_the_member_before_the_import(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Amis"))
+    app.imports.import_file(FILES / "membres.csv")
+    past = build_assembly(held_on=app.today - timedelta(days=90), proxies_due_on=None, proxies_due_at=None)
+    electors = app.live_meeting.detail(app.meetings.save_meeting(past)).electors
+    assert "Lucie Vannier" in {elector.representative for elector in electors}
+
+
+def test_who_was_sent_a_link_comes_in_and_counts_for_no_quorum_that_does_not_say_so(
+    app: Application, clock: FixedClock, no_rules: MeetingSample
+) -> None:
+    record_answers(app, "quorum | 12 | le quart au moins")
+    meeting = app.meetings.save_meeting(build_assembly(video_link="https://visio.example/ag"))
+    clock.instant = at(18, 30)
+    app.live_meeting.check_in(
+        MeetingCheckIn(meeting_id=meeting, party_id=no_rules.members["Abeille"], mode=ParticipationMode.REMOTE)
+    )
+    quorum = app.live_meeting.snapshot(meeting).quorum
+    assert (quorum.remote, quorum.counted) == (1, 0)
+
+
+def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(
+    app: Application, clock: FixedClock, no_rules: MeetingSample
+) -> None:
+    sit(app, clock, no_rules.meeting_id, no_rules.members["Abeille"])
+    clock.instant = at(20, 0)
+    app.live_meeting.close_meeting(no_rules.meeting_id)
+    app.minutes.correct_movement(
+        CorrectMovement(
+            meeting_id=no_rules.meeting_id,
+            party_id=no_rules.members["Tramontane"],
+            kind=MovementKind.ARRIVED,
+            mode=ParticipationMode.REMOTE,
+            at=at(19, 0),
+        )
+    )
+    assert [movement.mode for movement in app.live_meeting.detail(no_rules.meeting_id).movements].count(
+        ParticipationMode.REMOTE
+    ) == 1
+
+
+def test_the_convocation_says_what_was_recorded(app: Application, no_rules: MeetingSample) -> None:
+    record_answers(app, TEXTS["S-03"] + "notice.clause | 1 | Le consentement est recherché.")
+    meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
+    item(app, meeting, "Dissolution de l’association")
+    printed = letter(app, meeting)
+    for sentence in (
+        "Un cinquième des membres à jour de leur cotisation, présents ou représentés, ou ayant voté à l’avance, entre"
+        " 20 et 200 (art. 19",
+        "soit 2 sur 4",
+        "quorum réduit à un dixième, entre 10 et 100",
+        "Trois quarts au moins des suffrages exprimés",
+        "Le consentement est recherché.",
+    ):
+        assert sentence in printed
+
+
+def test_a_dissolution_has_its_own_quorum_beside_a_change_of_the_statutes(
+    app: Application, clock: FixedClock, no_rules: MeetingSample
+) -> None:
+    record_answers(app, "S-02")
+    meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
+    change, end = (item(app, meeting, title) for title in ("Modification des statuts", "Dissolution"))
+    sit(app, clock, meeting, no_rules.members["Abeille"], no_rules.members["Tramontane"])
+    with pytest.raises(NoQuorumError, match=r"2 .* 3"):
+        app.voting.open_vote(end)
+    app.voting.open_vote(change)
+
+
+@pytest.mark.parametrize("is_convened", [False, True])
+def test_the_majority_of_a_dissolution_is_not_that_of_the_other_items(
+    app: Application, no_rules: MeetingSample, is_convened: bool
+) -> None:
+    record_answers(app, "S-03")
+    meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
+    item(app, meeting, "Dissolution")
+    sale = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Vente", ballot=Ballot.OPEN))
+    assert re.search("Trois quarts au moins.*pour dissoudre.*sinon deux tiers au moins", letter(app, meeting))
+    if is_convened:
+        convoke(app, meeting)
+    add_resolution(app, meeting, "Vente", agenda_item_id=sale)
+    assert [str(resolution.rule.fraction) for resolution in app.voting.resolutions(meeting)] == ["3/4", "2/3"]
+
+
+def test_a_change_of_the_statutes_is_voted_by_its_rules_or_kept_for_another_assembly(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    record_answers(app, "S-09")
+    item(app, no_rules.meeting_id, "Modification des statuts")
+    (change,) = app.voting.resolutions(no_rules.meeting_id)
+    assert (str(change.rule.fraction), change.method) == ("2/3", VoteProcedure.SECRET)
+    with pytest.raises(ReservedSubjectError):
+        item(app, no_rules.meeting_id, "Dissolution")
+    assert len(app.meetings.detail(no_rules.meeting_id).agenda) == 4
+
+
+def test_a_resolution_takes_the_majority_of_the_subject_that_its_item_is_given(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    record_answers(app, "S-09")
+    item(app, no_rules.meeting_id, "Changement de nom")
+    (before,) = app.voting.resolutions(no_rules.meeting_id)
+    for subject, fraction in ((AgendaSubject.STATUTES, Fraction(2, 3)), (AgendaSubject.OTHER, before.rule.fraction)):
+        app.meetings.save_agenda_item(
+            SaveAgendaItem(
+                meeting_id=no_rules.meeting_id,
+                item_id=before.agenda_item_id,
+                title="Changement de nom",
+                subject=subject,
+                ballot=Ballot.OPEN,
+            )
+        )
+        assert app.voting.resolutions(no_rules.meeting_id)[0].rule.fraction == fraction
+    assert before.rule.fraction != Fraction(2, 3)
+
+
+def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    record_answers(
+        app, "quorum | 1 | les trois quarts au moins\nsecond | 2 | 8 jours après au moins ; avec le tiers des membres"
+    )
+    record_answers(app, "holder.carried | 3 | vaut aussi")
+    first, members = no_rules.meeting_id, no_rules.members
+    app.proxies.record(RecordProxy(meeting_id=first, giver_id=members["Perdue"], holder_id=members["Abeille"]))
+    with app.store.write("No quorum") as unit:
+        unit.get(Meeting, first).state = MeetingState.QUORUM_FAILED
+    second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=HELD_ON + timedelta(days=20)))
+    assert [app.meetings.roll(meeting_id).quorum.threshold for meeting_id in (first, second)] == [4, 2]
+    assert app.planning.plan(second).proxy_count == 1
+    printed = letter(app, second)
+    assert "Un tiers des membres inscrits, présents ou représentés (art. 2 des statuts), soit 2 sur 5" in printed
+
+
+def test_rarer_sentences_are_applied(app: Application, no_rules: MeetingSample) -> None:
+    meeting = no_rules.meeting_id
+    board = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
+    person = app.committees.person_choices()[0].person_id
+    with app.store.write("Details") as unit:
+        unit.get(Category, COMPANIES).votes = 3
+        unit.get(Party, person).born_on = date(2011, 6, 18)
+    record_answers(
+        app,
+        "convener.unannounced | 1 | peut être voté\nconvener.within | 1 | 4 mois\nvotes | 1 | une voix\n"
+        "notice.channel | 1 | par lettre seulement\nboard.age | 1 | 16 ans",
+    )
+    assert app.meetings.detail(meeting).latest_on == date(2027, 4, 30)
+    assert app.meetings.roll(meeting).quorum.vote_count == 5
+    assert Channel.EMAIL not in {recipient.channel for recipient in app.meetings.convocation_draft(meeting).recipients}
+    election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=board, seats=1))
+    app.voting.save_candidate(SaveCandidate(election_id=election, person_id=person))
+    assert "not yet {age} years old" in dict(app.voting.elections(meeting)[0].candidates[0].warnings)
+    app.meetings.convene(meeting)
+    item(app, meeting, "Achat d’un local")
+    assert not any(item.is_late for item in (*app.meetings.detail(meeting).agenda, *app.voting.resolutions(meeting)))
+
+
+def test_an_answer_is_one_step_and_moves_the_meetings_that_are_not_convened(
+    app: Application, no_rules: MeetingSample
+) -> None:
+    convened = app.meetings.save_meeting(build_assembly(held_on=date(2027, 6, 24)))
+    for meeting in (no_rules.meeting_id, convened):
+        item(app, meeting, "Budget")
+    app.meetings.convene(convened)
+    (command,) = (answer for answer in parse_answers("majority | 14 | la majorité des deux tiers") if answer.lines)
+    assert_undoable(app, lambda: app.statutes.record_answer(command))
+    rules = [app.voting.resolutions(meeting_id)[0].rule for meeting_id in (no_rules.meeting_id, convened)]
+    assert [str(rule.fraction) for rule in rules] == ["2/3", "None"]
+
+
+def test_votes_in_advance_may_be_for_elections_only(app: Application, clock: FixedClock) -> None:
+    evoting = prepare_evoting(app, clock, advance_for_elections_only=True)
+    assert not evoting.examine(build_vote_file("N°;Rapport moral", "1;Pour")).boxes_to_record
+
+
+def test_the_seats_of_the_board_found_it(app: Application, no_rules: MeetingSample) -> None:
+    record_answers(app, "board | 5 | Le conseil compte ; 6 membres au moins ; 12 au plus ; pour 2 ans ; par moitié")
+    (board,) = (committee for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD)
+    assert (board.min_seats, board.seats, board.term_months, board.lots) == (6, 12, 24, 2)
+
+
+def test_answers_follow_their_day_and_never_pass_others(app: Application, no_rules: MeetingSample) -> None:
+    record_answers(app, "cap | 1 | 1 pouvoir")
+    record_answers(app, "cap | 1 | 3 pouvoirs", date(2026, 1, 1))
+    with pytest.raises(EffectiveDateConflictError):
+        app.statutes.change_effective_date(date(2026, 1, 1), date(2019, 1, 1))
+    assert_undoable(app, lambda: app.statutes.change_effective_date(date(2026, 1, 1), date(2024, 3, 14)))
+    assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 3
+    assert_undoable(app, lambda: app.statutes.delete_answer("cap", date(2024, 3, 14)))
+    assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 1
+
+
+def test_a_scan_is_kept_and_told_and_what_is_no_pdf_is_refused(app: Application, no_rules: MeetingSample) -> None:
+    with pytest.raises(UnreadablePdfError, match=r"Statuts\.docx"):
+        app.statutes.attach_pdf(b"PK\x03\x04", "Statuts.docx", SINCE)
+    assert app.statutes.text() is None
+    app.statutes.attach_pdf(statutes_pdf(is_scan=True), "Statuts.pdf", SINCE)
+    text = app.statutes.text()
+    assert text is not None
+    assert (text.has_text, text.passages, app.association.statute_rows()) == (False, {}, ())

@@ -1,0 +1,192 @@
+"""What a decided vote rests on stays: no earlier arrival, departure or pouvoir is recorded or taken back behind it."""
+
+from __future__ import annotations
+
+import pytest
+from sqlalchemy import select, update
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.db.change_journal import journal_change, pack_row_values, unpack_row_values
+from secretariat.features.meetings.live_meeting.commands import (
+    CorrectRoll,
+    MeetingCheckIn,
+    MeetingCheckOut,
+    OpenLiveMeeting,
+)
+from secretariat.features.meetings.live_meeting.service import LiveMeetingStateError
+from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
+from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.service.vote_times_undo_guard import LaterVoteConflictError
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.meetings_sample import prepare
+from tests.helpers.services.voting_chronology import decide
+from tests.helpers.services.voting_sample import add_resolution, board_in_session
+from tests.helpers.tables import dump_tables
+
+pytestmark = pytest.mark.both_databases
+
+
+def test_nobody_leaves_or_comes_before_a_vote_that_was_decided(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 5)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Noé"]))
+    decide(board, clock, at(15, 30))
+    clock.instant = at(15, 40)
+    before = app.voting.vote_detail(board.resolution)
+    with pytest.raises(VoteDecidedError, match="15"):
+        app.live_meeting.check_out(
+            MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"], at=at(15, 20))
+        )
+    with pytest.raises(VoteDecidedError):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=board.meeting, party_id=board.people["Noé"], at=at(15, 20)))
+    with pytest.raises(VoteDecidedError):
+        app.live_meeting.pause(board.meeting, at(15, 20))
+    with pytest.raises(VoteDecidedError):
+        app.proxies.record(
+            RecordProxy(
+                meeting_id=board.meeting,
+                giver_id=board.people["Noé"],
+                holder_id=board.people["Léa"],
+                received_at=at(15, 10),
+            )
+        )
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"], at=at(15, 35)))
+    after = app.voting.vote_detail(board.resolution)
+    assert (after.votes_present, after.ways, after.quorum) == (before.votes_present, before.ways, before.quorum)
+
+
+def test_a_pouvoir_that_was_there_at_a_vote_is_withdrawn_not_removed(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 10)
+    app.live_meeting.check_out(
+        MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Noé"], holder_id=board.people["Léa"])
+    )
+    (proxy,) = app.proxies.detail(board.meeting).rows
+    decide(board, clock, at(15, 30))
+    with pytest.raises(InvalidProxyError, match="Noé"):
+        app.proxies.remove(proxy.id)
+    app.proxies.withdraw(proxy.id)
+    assert app.live_meeting.snapshot(board.meeting, at(15, 29)).votes == 17
+
+
+def test_undo_stops_before_a_vote_that_was_decided(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 20)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
+    departure = app.history(limit=1)[0].id
+    decide(board, clock, at(15, 30))
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(departure)
+    for _step in ("proclaimed", "counted", "opened"):
+        app.undo()
+    app.undo(departure)
+    assert board.people["Hugo"] in app.live_meeting.snapshot(board.meeting).present
+
+
+def test_what_was_undone_is_not_made_again_behind_a_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 20)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
+    app.undo()
+    mine, app.store.workstation = app.store.workstation, "seat-2"
+    decide(board, clock, at(15, 30))
+    app.store.workstation = mine
+    with pytest.raises(LaterVoteConflictError):
+        app.redo()
+    assert board.people["Hugo"] in app.live_meeting.snapshot(board.meeting).present
+
+
+def test_what_an_older_version_wrote_into_columns_that_are_gone_is_still_taken_back(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    before, people, last = dump_tables(app.store), board.people, app.history(limit=1)[0].id
+    clock.instant = at(15, 10)
+    app.live_meeting.check_out(
+        MeetingCheckOut(meeting_id=board.meeting, party_id=people["Noé"], holder_id=people["Léa"])
+    )
+    app.live_meeting.pause(board.meeting)
+    app.live_meeting.resume(board.meeting)
+    app.live_meeting.change_officers(OpenLiveMeeting(meeting_id=board.meeting, chair_id=people["Léa"]))
+    decide(board, clock, at(15, 30))
+    change = journal_change.c
+    with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
+        for row in connection.execute(select(change.id, change.after).where(change.operation != "block")).all():
+            older = pack_row_values((unpack_row_values(row.after) or {}) | {"assigned_id": 7})
+            connection.execute(update(journal_change).where(change.id == row.id).values(after=older))
+    while app.undo_log.next_undo() != last:
+        app.undo()
+    assert dump_tables(app.store) == before
+
+
+def test_a_result_is_taken_back_only_as_the_last_vote(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    second = add_resolution(app, board.meeting, "Charte")
+    decide(board, clock, at(15, 10))
+    proclaimed = app.history(limit=1)[0].id
+    clock.instant = at(15, 20)
+    app.voting.open_vote(second)
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(proclaimed)
+    vote_all_for(app, second)
+    app.voting.proclaim(second)
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(proclaimed)
+    app.undo()
+    assert [row.state for row in app.voting.resolutions(board.meeting)] == [
+        ResolutionState.ADOPTED,
+        ResolutionState.OPEN,
+    ]
+
+
+def test_a_sitting_is_not_closed_over_an_open_vote_nor_before_what_happened(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    clock.instant = at(15, 10)
+    app.voting.open_vote(board.resolution)
+    with pytest.raises(LiveMeetingStateError, match="vote"):
+        app.live_meeting.close_meeting(board.meeting)
+    app.voting.mark_not_put_to_vote(board.resolution, "La séance est levée.")
+    clock.instant = at(15, 40)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
+    clock.instant = at(16, 0)
+    with pytest.raises(InvalidMeetingTimeError):
+        app.live_meeting.close_meeting(board.meeting, at(15, 30))
+    app.live_meeting.close_meeting(board.meeting, at(15, 50))
+
+
+def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, clock: FixedClock) -> None:
+    sample = prepare(app)
+    meeting, brume = sample.meeting_id, sample.members["Brume"]
+    clock.instant = at(18, 30)
+    for name in ("Abeille", "Brume"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))
+    assert brume in app.live_meeting.snapshot(meeting).guests
+    paid = CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason="Cotisation payée à l’entrée")
+    app.live_meeting.correct_roll(paid)
+    app.undo()
+    assert brume in app.live_meeting.snapshot(meeting).guests
+    app.live_meeting.correct_roll(paid)
+    corrected = app.history(limit=1)[0]
+    moment = app.live_meeting.snapshot(meeting)
+    assert (brume in moment.present, moment.votes) == (True, 2)
+    assert "Cotisation payée à l’entrée" in corrected.label
+    with pytest.raises(ValidationError):
+        CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason=" ")
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
+    resolution = add_resolution(app, meeting, "Comptes", explanation="Demande de la séance")
+    app.voting.open_vote(resolution)
+    vote_all_for(app, resolution)
+    app.voting.proclaim(resolution)
+    with pytest.raises(VoteDecidedError):
+        app.live_meeting.correct_roll(
+            CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=False, reason="Chèque sans provision")
+        )
+    with pytest.raises(LaterVoteConflictError):
+        app.undo(corrected.id)

@@ -1,0 +1,74 @@
+"""Two seats at the ballot box of the same vote: nobody votes twice, and one result is proclaimed."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.features.meetings.voting.commands import MarkVoted
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.service.base_and_state_checks import AlreadyVotedError, VoteStateError
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.services.voting_sample import board_in_session, open_vote_by
+
+pytestmark = pytest.mark.both_databases
+
+
+def at_once(
+    app: Application, target: str, clock: FixedClock, *works: Callable[[Application], object]
+) -> list[UserError]:
+    """Run each work at a seat of its own, all at the same time; the refusals."""
+    others = [
+        Application(Store.open(target, clock=clock, actor="X", workstation=f"seat-{rank}")) for rank in range(2, 4)
+    ]
+    refused: list[UserError] = []
+    unexpected: list[BaseException] = []
+    start = threading.Barrier(len(works))
+
+    def run(workstation: Application, work: Callable[[Application], object]) -> None:
+        start.wait()
+        try:
+            work(workstation)
+        except UserError as user_error:
+            refused.append(user_error)
+        except BaseException as error:
+            unexpected.append(error)
+
+    threads = [
+        threading.Thread(target=run, args=(workstation, work))
+        for workstation, work in zip((app, *others), works, strict=False)
+    ]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join()
+    for other in others:
+        other.close()
+    assert unexpected == []
+    return refused
+
+
+def test_two_seats_mark_the_same_voters_and_nobody_votes_twice(
+    app: Application, target: str, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    open_vote_by(board, VoteProcedure.SECRET)
+    marks = MarkVoted(resolution_id=board.resolution, party_ids=tuple(board.people.values()))
+    refused = at_once(app, target, clock, *[lambda workstation: workstation.voting.mark_voted(marks)] * 3)
+    assert [type(error) for error in refused] == [AlreadyVotedError, AlreadyVotedError]
+    assert app.voting.vote_detail(board.resolution).voted_votes == 17
+
+
+def test_two_seats_proclaim_one_result(app: Application, target: str, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    app.voting.open_vote(board.resolution)
+    vote_all_for(app, board.resolution)
+    refused = at_once(app, target, clock, *[lambda workstation: workstation.voting.proclaim(board.resolution)] * 2)
+    assert [type(error) for error in refused] == [VoteStateError]
+    assert app.voting.resolutions(board.meeting)[0].state is ResolutionState.ADOPTED

@@ -1,0 +1,284 @@
+"""A meeting is convened from the desk: who gets the convocation, what it says, and what the register keeps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime, timedelta
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+from PySide6.QtWidgets import QApplication
+from sqlalchemy import update
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import SendConvocationRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.change_journal import journal_entry
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.ui.composer import sending as composer_sending
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules import Channel, State
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.context import UiContext
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.theme import Theme
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.meetings_sample import MeetingSample, prepare
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.page_setup import new_file, recording_context
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import home
+
+pytestmark = pytest.mark.leaves_home
+__all__ = ["home"]
+
+NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
+
+
+@pytest.fixture
+def app(tmp_path: Path) -> Iterator[Application]:
+    yield from new_file(tmp_path, FixedClock(NOON))
+
+
+@pytest.fixture
+def sample(app: Application) -> MeetingSample:
+    return prepare(app)
+
+
+@pytest.fixture
+def context(
+    home: Path, app: Application, runner: JobRunner, app_theme: Theme, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[UiContext]:
+    monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: home)
+    for ui_context in recording_context(app, runner, app_theme, []):
+        ui_context.settings = Settings(ui={"sender": "drafts"})
+        yield ui_context
+
+
+@pytest.fixture
+def composer(context: UiContext, sample: MeetingSample, hands: SimulatedUser) -> Iterator[MailComposerPage]:
+    page = MailComposerPage(context)
+    page.resize(1366, 728)
+    page.show()
+    convene(page, hands, sample)
+    yield page
+    hands.wait()
+    page.close()
+    page.deleteLater()
+
+
+def convene(
+    composer: MailComposerPage, hands: SimulatedUser, sample: MeetingSample, *, is_erratum: bool = False
+) -> None:
+    composer.go_to(SendConvocationRoute(sample.meeting_id, is_erratum=is_erratum))
+    hands.wait(200)
+
+
+def names(composer: MailComposerPage) -> list[str]:
+    return [recipient.addressee.name for recipient in composer.recipients.selected()]
+
+
+def reasons(composer: MailComposerPage) -> dict[str, str]:
+    from secretariat.features.mail.ui.composer.excluded_recipients import format_exclusion_reason
+
+    return {
+        excluded.recipient.addressee.name: format_exclusion_reason(excluded)
+        for excluded in composer.recipients.exclusions()
+    }
+
+
+def send(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    """Ctrl+Entrée; the letters are looked at, and their preview closed."""
+    hands.press("Ctrl+Return")
+    hands.wait(200)
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, PrintPreview) and widget.isVisible():
+            widget.reject()
+    hands.wait()
+
+
+def left(app: Application) -> None:
+    """Somebody says that all drafts were sent and all letters posted."""
+    for mailing in app.outbox.mailings():
+        app.outbox.mark_sent(mailing.id)
+
+
+def test_who_cannot_be_convened_is_left_out_with_the_reason(composer: MailComposerPage) -> None:
+    assert names(composer) == ["Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"]
+    assert "Société Perdue" in reasons(composer)
+    assert_accessible(composer)
+    assert_no_cut_text(composer, allow_elided=True)
+
+
+def test_of_a_cancelled_meeting_only_that_is_written_to_those_who_were_convened(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    convened = names(composer)
+    send(composer, hands)
+    left(app)
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    convene(composer, hands, sample)
+    assert names(composer) == convened
+    assert composer.correspondence is not None
+    assert composer.correspondence.kind == "cancellation"
+
+
+def test_who_will_have_left_by_then_is_named(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
+    app.members.change_state(leave)
+    hands.wait(200)
+    assert "Abeille Data" not in names(composer)
+    assert reasons(composer)["Abeille Data"] == "Quitte l’association le 16/06/2027"
+
+
+@pytest.mark.smoke
+def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it_left(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    assert composer.foot.send.text().replace("\u00a0", " ") == "Préparer 4 brouillons et imprimer 1 lettre"
+    send(composer, hands)
+    rows = {row.name: row for row in app.meetings.convocation_log(sample.meeting_id)}
+    assert set(rows) == {"Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"}
+    assert {row.channel for row in rows.values()} == {Channel.EMAIL, Channel.PAPER}
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
+    left(app)
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+    convene(composer, hands, sample)
+    assert names(composer) == []  # nobody is convened twice by a second opening
+    assert not composer.foot.send.isEnabled()
+
+
+def test_an_item_added_since_is_put_on_the_agenda_by_a_corrected_convocation(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    clock = app.clock
+    assert isinstance(clock, FixedClock)
+    with app.store.write("The agenda is older than the letters") as unit:
+        unit.session.execute(update(journal_entry).values(at=clock.instant - timedelta(days=1)))
+    send(composer, hands)
+    left(app)
+    clock.instant += timedelta(hours=1)
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Achat d’un local"))
+    clock.instant += timedelta(hours=1)
+    convene(composer, hands, sample, is_erratum=True)
+    assert len(names(composer)) == 5
+    assert "Achat d’un local" in composer.message.mail.text.toPlainText()
+
+
+def test_an_incomplete_convocation_says_what_is_missing(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    for signatory in app.association.signatories():
+        app.association.remove_signatory(signatory.id)
+    hands.wait(200)
+    assert not composer.foot.send.isEnabled()
+    assert "signataire" in composer.foot.send.toolTip()
+
+
+# Its text
+
+
+def open_text(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    hands.click(composer.options.text.link)  # type: ignore[arg-type]
+    hands.wait(200)
+
+
+def test_a_text_that_is_kept_is_for_this_sending(
+    composer: MailComposerPage, app: Application, hands: SimulatedUser
+) -> None:
+    """What was written for the general assembly stood in all later convocations."""
+    open_text(composer, hands)
+    hands.type("Chers amis, ")
+    hands.press("Ctrl+Return")
+    hands.wait(200)
+    assert "Chers amis" in composer.message.mail.text.toPlainText()
+    assert "Chers amis" not in app.association.template("convocation")
+
+
+def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
+    composer: MailComposerPage, app: Application, context: UiContext, hands: SimulatedUser
+) -> None:
+    open_text(composer, hands)
+    hands.type("Chers amis, ")
+    hands.wait(600)
+    assert "Chers amis" in extract_pdf_text(composer.message.pages._source)
+    hands.click(composer.editing.editor.save_template_box)
+    hands.press("Ctrl+Return")
+    hands.wait(200)
+    assert composer.list.isVisible()
+    assert app.association.template("convocation").startswith("Chers amis")
+    assert context.drafts.names() == ()
+
+
+def test_a_text_for_the_next_ones_replaces_that_of_a_colleague_only_once_she_agreed(
+    composer: MailComposerPage, app: Application, context: UiContext, hands: SimulatedUser
+) -> None:
+    open_text(composer, hands)
+    hands.type("Mien ")
+    app.association.set_template(
+        SetTemplate(name="convocation", body="Sien " + app.association.template("convocation"))
+    )
+    hands.click(composer.editing.editor.save_template_box)
+    for agrees, text in ((False, "Sien"), (True, "Mien")):
+        context.ask = lambda *_question, answer=agrees, **_options: answer
+        hands.press("Ctrl+Return")
+        assert app.association.template("convocation").startswith(text)
+
+
+def test_a_text_that_is_left_comes_back_as_a_draft(
+    composer: MailComposerPage, app: Application, hands: SimulatedUser
+) -> None:
+    open_text(composer, hands)
+    hands.type("Chers amis, ")
+    hands.wait(600)
+    composer.on_escape()
+    hands.wait(200)
+    assert "Chers amis" not in app.association.template("convocation")
+    open_text(composer, hands)
+    assert composer.editing.editor.body_editor.template().startswith("Chers amis")
+
+
+def test_a_text_that_is_given_up_is_as_before(
+    composer: MailComposerPage, context: UiContext, hands: SimulatedUser
+) -> None:
+    open_text(composer, hands)
+    hands.type("Chers amis, ")
+    hands.wait(600)
+    hands.click(composer.editing.editor.cancel)
+    hands.wait(200)
+    assert "Chers amis" not in composer.message.mail.text.toPlainText()
+    assert context.drafts.names() == ()
+
+
+def test_a_text_without_the_day_is_refused_in_words(
+    composer: MailComposerPage, app: Application, hands: SimulatedUser
+) -> None:
+    before = app.association.template("convocation")
+    open_text(composer, hands)
+    composer.editing.editor.body_editor.replace_template(
+        "{{ inconnu }}\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
+    )
+    hands.wait(600)
+    assert composer.editing.editor.fault.isVisible()
+    hands.click(composer.editing.editor.accept_button)
+    assert app.association.template("convocation") == before
+
+
+def test_who_was_not_chosen_is_not_said_to_have_been_taken_out(
+    composer: MailComposerPage, hands: SimulatedUser, sample: MeetingSample
+) -> None:
+    first, second, *_others = composer.recipients.selected()
+    composer.go_to(SendConvocationRoute(sample.meeting_id, party_ids=(second.id,)))
+    hands.wait(200)
+    assert composer.list.table.rows_model().shown_rows() == (second,)
+    assert reasons(composer)[first.addressee.name] == "Hors de votre choix"
+    composer.recipients.set_selected(composer.recipients.all.values(), True)
+    assert first.addressee.name in names(composer)
+    assert "Société Perdue" in reasons(composer), "who cannot be reached is not included with the others"

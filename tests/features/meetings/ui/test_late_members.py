@@ -1,0 +1,86 @@
+"""All places that name who is late, or who is reminded, name the same members."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import EUR
+from secretariat.core.routes import DuesRoute, HomeRoute, LateDuesRoute, MembersRoute
+from secretariat.features.dashboard.ui.todo_card import TodoRow
+from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rules.instalments import build_monthly_instalments
+from secretariat.features.meetings.queries.electoral_roll import load_voters
+from secretariat.features.members.rules import State
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.leaves_home
+
+
+def _troubled(app: Application) -> tuple[set[int], int]:
+    """Record a dispute, a promise, a held cheque (all still late) and instalments; return the member ids."""
+    for payment in app.dues.payments()[:6]:
+        app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Impayé"))
+    rows = app.dues.debts_detail().list_debtors_to_remind(is_notice=False)
+    disputed, promised, kept, parted = [row.dues[0] for row in rows if len(row.dues) == 1][:4]
+    later = app.today + timedelta(days=9)
+    app.dues.set_due_follow_up(SetDueFollowUp(id=disputed.id, version=disputed.version, is_disputed=True))
+    app.dues.set_due_follow_up(SetDueFollowUp(id=promised.id, version=promised.version, promised_on=later))
+    cheque = {"method": PaymentMethod.CHEQUE, "deposit_from": later}
+    app.dues.record_payment(RecordPayment(party_id=kept.party_id, amount=kept.balance, paid_on=app.today, **cheque))
+    parts = build_monthly_instalments(parted.balance, 3, later, EUR)
+    app.dues.agree_instalments(AgreeInstalments(id=parted.id, version=parted.version, parts=parts))
+    return {due.party_id for due in (disputed, promised, kept)}, parted.party_id
+
+
+def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: MainWindow, hands: SimulatedUser) -> None:
+    """DUES-07; DUES-10: « Relancer » of the first page led to a list with nothing to do."""
+    app = get_app(opened)
+    held, parted = _troubled(app)
+    dues = [due for due in app.dues.debts() if due.overdue]
+    late = {due.party_id for due in dues}
+    assert held <= late
+    assert parted not in late
+
+    def page(route: Any) -> Any:
+        opened.go_to(route)
+        hands.wait(200)
+        return opened.current_page()
+
+    members = page(MembersRoute())
+    members.toolbar.chips.choose("late")
+    hands.wait(200)
+    active = {row.id for row in app.overview.rows() if row.state is State.ACTIVE}
+    assert {row.id for row in members.model.shown_rows()} == late & active
+    with app.store.read() as unit:
+        roll = load_voters(unit.session, app.today, checks_dues=True, held_on=app.today)
+    assert {entry.party_id for entry in roll if entry.unpaid} == late & {entry.party_id for entry in roll}
+    campaign = page(DuesRoute()).campaign
+    campaign.list.select_filter("late")
+    of_the_year = {due.id for due in dues if due.year == app.today.year}
+    assert {row.id for row in campaign.list.model.shown_rows()} == of_the_year
+    assert sum(year.figure.count for year in app.dues.campaign_detail().late) == len(dues)
+
+    view = page(LateDuesRoute()).debts
+    assert {row.id for row in view.list.model.rows if row.late} == late
+    view.list.select_filter("remind")
+    reminded = {row.id for row in view.list.model.shown_rows()}
+    assert reminded == late - held - {due.party_id for due in dues if due.has_left}
+    assert view.card.remind.text() == f"Relancer {len(reminded)}"
+    (row,) = (
+        widget for widget in page(HomeRoute()).findChildren(TodoRow) if widget.line.key == "late" and widget.isVisible()
+    )
+    assert row.line.title == f"{len(reminded)} adhérents en retard à relancer"
+    assert row.line.detail.startswith(format_money(sum(due.overdue for due in dues if due.party_id in reminded), EUR))
+    hands.click(row.action_button)
+    hands.wait(200)
+    composer: Any = opened.current_page()
+    assert {recipient.id for recipient in composer.recipients.selected()} == reminded
+    assert set(app.dues_letters.prepare_reminders().debtors) == late

@@ -1,0 +1,135 @@
+"""A sitting does not ask again what the association knows."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+from secretariat.core.routes import LiveMeetingRoute
+from secretariat.features.committees.commands import SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names
+from tests.helpers.services.meeting_newcomers import join
+from tests.helpers.services.meetings_sample import build_assembly
+from tests.helpers.ui.live_meeting_keyboard import ENTER, Typist, typist  # noqa: F401
+from tests.helpers.ui.windows import settle
+
+KNOWN_NAMES = ("Camille Morel", "Jean-Paul Martin", "Léa Martin", "Aïssa N’Diaye")
+
+
+@pytest.mark.parametrize(
+    ("typed", "whole"),
+    [
+        ("morel", "Camille Morel"),
+        ("lea martin", "Léa Martin"),
+        ("mor, aissa et Luc Petit", "Camille Morel, Aïssa N’Diaye et Luc Petit"),
+        ("martin", "martin"),
+        ("cam mor, lea mar", "Camille Morel, Léa Martin"),
+        ("paul mar", "paul mar"),
+        ("Léa Mart", "Léa Mart"),
+        ("Paul Martin", "Paul Martin"),
+        ("", ""),
+    ],
+)
+def test_a_name_is_written_out_only_where_it_means_one_person(typed: str, whole: str) -> None:
+    assert complete_names(typed, KNOWN_NAMES) == whole
+
+
+def test_the_officers_are_named_in_one_word(typist: Typist) -> None:
+    """MEETINGS-19: « morel » went to the minutes as it was typed."""
+    typist.enter("abei", "tram", "perd")
+    typist.press(Qt.Key.Key_F6)
+    typist.enter("aub", "khelifi", "martin, zoe")
+    assert "zoe" in typist.page.opening.name_warning.text()
+    assert typist.page.opening.name_warning.isVisible()
+    typist.press(ENTER)
+    detail = typist.app.live_meeting.detail(typist.sample.meeting_id)
+    assert (detail.chaired_by, detail.secretary, detail.tellers) == (
+        "Claire Aubert",
+        "Karim Khelifi",
+        "Jean Martin, zoe",
+    )
+
+
+def test_tab_goes_from_one_officer_to_the_next(typist: Typist) -> None:
+    """A secretary's trial: it went to the answers, whence the secretary's name reached the door as an arrival."""
+    typist.enter("abei", "tram", "perd")
+    typist.press(Qt.Key.Key_F6)
+    opening = typist.page.opening
+    typist.type("aub")
+    assert opening.chair.results.isVisible()
+    for following in (opening.secretary, opening.tellers):
+        QTest.keyClick(typist.main.windowHandle(), Qt.Key.Key_Tab)
+        assert following.hasFocus()
+
+
+def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist) -> None:
+    """MEETINGS-19: the mandates are known."""
+    committees = typist.app.committees
+    karim = next(choice for choice in committees.person_choices() if choice.name == "Karim Khelifi")
+    bureau = next(committee for committee in committees.committees() if committee.kind is CommitteeKind.BUREAU)
+    committees.save_mandate(
+        SaveMandate(
+            body_id=bureau.id,
+            person_id=karim.person_id,
+            organisation_id=karim.organisation_id,
+            function=MandateFunction.SECRETARY,
+            starts_on=date(2026, 1, 1),
+        )
+    )
+    settle(typist.main)
+    typist.enter("abei")
+    assert typist.page.opening.secretary.text() == ""
+    typist.enter("tram")
+    assert typist.page.opening.secretary.text() == "Karim Khelifi"
+
+
+def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) -> None:
+    """MEETINGS-19: « Salle » was its default."""
+    assert typist.page.presence.check_in.chosen_mode is ParticipationMode.ROOM
+    typist.main.go_to(
+        LiveMeetingRoute(typist.app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city="")))
+    )
+    settle(typist.main)
+    assert typist.page.presence.check_in.chosen_mode is ParticipationMode.REMOTE
+
+
+def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) -> None:
+    door = typist.page.presence.check_in
+    typist.enter("abei")
+    assert door.newcomers.isHidden()
+    typist.enter("tardi")
+    assert door.newcomers.isVisible()
+    late = join(typist.app, "Tardive", date(2027, 6, 17))
+    door.newcomers.click()
+    settle(typist.main)
+    typist.enter("tardi")
+    assert late in typist.app.live_meeting.snapshot(typist.sample.meeting_id).present
+
+
+def test_what_succeeded_is_the_last_thing_said_and_stays_in_sight(typist: Typist) -> None:
+    """MEETINGS-22: a message of success was overwritten at once, by what the same key went on to record."""
+    notice = typist.main.overlay.notice.text
+    typist.enter("abei", "tram", "perd")
+    typist.page.opening.open.click()
+    settle(typist.main)
+    assert notice.text().startswith("Séance ouverte")
+    typist.press(Qt.Key.Key_P, Qt.Key.Key_R, ENTER)
+    assert typist.page.current_point().resolution.number == 2
+    assert notice.text() == "Résolution 1 adoptée"
+
+
+def test_the_next_point_is_called_by_the_number_that_the_agenda_shows(typist: Typist) -> None:
+    """After the election, which is point 3, the button said « Passer à 3 »: the number of the resolution."""
+    meeting = typist.sample.meeting_id
+    typist.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Local"))
+    typist.app.voting.create_resolutions_from_agenda(meeting)
+    settle(typist.main)
+    typist.page.choose_point(typist.page.points[2].key)
+    assert typist.page._format_next_point() == "4"

@@ -1,0 +1,145 @@
+"""What the floor brings in a sitting: an amendment, a tie that age breaks, somebody who voted on some points."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QAbstractButton
+
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.ui.live_meeting.attendance_and_results_text import format_arrival_advance_warning
+from secretariat.features.meetings.ui.live_meeting.officer_name_completion import find_incomplete_names
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.service.base_and_state_checks import InvalidVoteTimeError, VoteStateError
+from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting_election import count, plain
+from tests.helpers.ui.signing_steps import dialog
+
+
+def submit(held: Held, **values: object) -> None:  # noqa: F811
+    asked = dialog(FactDialog)
+    asked.form.set_values(values)
+    asked.submit()
+    held.settle()
+
+
+def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    first, voting = held.app.voting.resolutions(held.meeting)[0], held.app.voting
+    voting.amend(first.id, "Le salon reçoit 10 000 €.")
+    held.settle()
+    held.page.vote.card.amend.click()
+    submit(held, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
+    assert held.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
+    (fact,) = (
+        resolution
+        for item in held.app.minutes.page(held.meeting).facts.all_items
+        for resolution in item.resolutions
+        if resolution.id == first.id
+    )
+    assert (fact.presented_text, fact.amended_by) == (first.text or "Le salon reçoit 10 000 €.", "Mme Renard")
+    with pytest.raises(VoteStateError):
+        voting.amend(first.id, " ")
+    voting.open_vote(first.id)
+    held.settle()
+    assert held.page.vote.card.amend.isHidden()
+    with pytest.raises(VoteStateError):
+        voting.amend(first.id, "Rien.")
+
+
+def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_lot(held: Held) -> None:  # noqa: F811
+    voting, view = held.app.voting, held.page.election
+    body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
+    election = voting.save_election(
+        SaveElection(
+            meeting_id=held.meeting,
+            body_id=body,
+            seats=1,
+            title="Bureau",
+            kind=ElectionKind.SEVERAL,
+            rounds=1,
+            tie_break=TieBreak.OLDEST,
+        )
+    )
+    younger, elder = (
+        voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+        for name in ("Basile", "Clémence")
+    )
+    open_sitting(held)
+    held.page.choose_point(f"election:{election}")
+    round_ = voting.open_round(election)
+    held.settle()
+    with pytest.raises(VoteStateError):
+        voting.record_birth_dates(round_, {elder: date(1960, 1, 1)})
+    count(held, (16, 0, 0, 8, 8))
+    view.flush_autosave()
+    held.settle()
+    assert "le plus âgé est élu" in plain(view.strip.text.text())
+    with pytest.raises(InvalidVoteTimeError):
+        voting.record_birth_dates(round_, {elder: date(2960, 1, 1)})
+    view.lot.click()
+    submit(held, **{str(younger): date(1980, 5, 2), str(elder): date(1961, 3, 4)})
+    view.act()
+    held.settle()
+    assert [candidate.id for candidate in voting.election(election).candidates if candidate.elected_in] == [elder]
+    assert "âgé" in view.expressed.text()
+
+
+def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    live, votes = held.page.live, [point for point in held.page.points if point.poll]
+    assert live is not None
+    live.advance_polls = {1: {votes[0].poll}, 2: {point.poll for point in votes}}
+    assert (
+        plain(format_arrival_advance_warning(live, 1, votes))
+        == f"a déjà voté au point {votes[0].number}, vote aux autres"
+    )
+    assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté, ne revote pas"
+
+
+def test_a_second_round_begins_at_its_first_version(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    first, vote = held.app.voting.resolutions(held.meeting)[0], held.page.vote
+    held.app.voting.set_question(first.id, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Un", "Deux", "Trois")))
+    held.app.voting.open_vote(first.id)
+    held.settle()
+    vote.take_focus()
+    for keys in ("a7", "b6", "c4"):
+        held.type(keys)
+    vote.act()
+    held.settle()
+    assert "C" not in vote.boxes or vote.boxes["C"].isHidden()
+    assert held.page.focusWidget() is vote.boxes["A"]
+
+
+def test_an_officer_without_a_capital_is_pointed_at() -> None:
+    assert find_incomplete_names("celine jar, Luc de La Roche") == ["celine jar"]
+
+
+def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noqa: F811
+    held.page.show_screen()
+    (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Écran de salle")
+    assert shown.width() <= shown.screen().availableSize().width()
+    shown.close()
+
+
+def test_a_long_agenda_shows_the_point_in_hand(held: Held) -> None:  # noqa: F811
+    for at in range(12):
+        last = held.app.voting.save_resolution(SaveResolution(meeting_id=held.meeting, title=f"Motion {at}"))
+    held.page.resize(1366, 600)
+    open_sitting(held)
+    held.page.choose_point(f"resolution:{last}")
+    held.settle()
+    (line,) = (
+        button
+        for button in held.page.agenda.findChildren(QAbstractButton)
+        if button.isVisible() and "Motion 11" in button.accessibleName()
+    )
+    assert line.visibleRegion().boundingRect().height() == line.height()

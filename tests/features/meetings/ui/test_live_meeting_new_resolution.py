@@ -1,0 +1,145 @@
+"""A resolution that comes up in the sitting: written in its window, said to be off the agenda, undone."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QAbstractButton
+
+from secretariat.features.association.rules import MajorityBase
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assembly_rules  # noqa: F401  (fixture)
+from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+
+
+def write(held: Held, title: str, why: str) -> None:  # noqa: F811
+    """F7, the title, its reason, then Ctrl+Enter."""
+    held.page.setFocus()
+    held.key(Qt.Key.Key_F7)
+    editor = held.page.centre.resolution_editor
+    assert editor.isVisible()
+    held.type(title)
+    if why:
+        editor.form.focus("explanation")
+        held.type(why)
+    held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+
+
+def in_session(held: Held) -> None:  # noqa: F811
+    check_in_members(held, "Abeille", "Perdue", "Tramontane")
+    held.page.setFocus()
+    held.key(Qt.Key.Key_Return)
+    assert held.page.live is not None
+    assert held.page.live.is_open
+
+
+@pytest.mark.parametrize("width", [911, 1366])
+def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(assembly: Held, width: int) -> None:  # noqa: F811
+    assembly.page.resize(width, 720)
+    set_assembly_rules(assembly, majority="2/3", majority_is_strict=False)
+    assembly.app.meetings.convene(assembly.meeting)
+    in_session(assembly)
+    assembly.page.setFocus()
+    assembly.key(Qt.Key.Key_F7)
+    editor = assembly.page.centre.resolution_editor
+    assert "deux tiers" in editor.default_rule_label.text()
+    assert "art. 9" in editor.default_rule_label.text()
+    assert not editor.form.fields["base"].control.isEnabled()
+    assert_accessible(assembly.page)
+    assert_no_cut_text(assembly.page, allow_elided=True)
+    assembly.page.on_escape()
+    assert not assembly.page.centre.is_editing
+    write(assembly, "Revocation du tresorier", "Incident de seance")
+    row = assembly.app.voting.resolutions(assembly.meeting)[-1]
+    assert (row.title, row.is_late, row.rule.fraction, row.rule.base) == (
+        "Revocation du tresorier",
+        True,
+        Fraction(2, 3),
+        MajorityBase.EXPRESSED,
+    )
+    vote = assembly.page.vote
+    assert vote.isVisible()
+    assert vote.card.title.text() == "Revocation du tresorier"
+    assert vote.card.late.text == "Hors de l’ordre du jour envoyé"
+    assert "Incident de seance" in vote.card.late_reason.text()
+    assert_no_cut_text(assembly.page, allow_elided=True)
+    names = [button.accessibleName() for button in assembly.page.agenda.findChildren(QAbstractButton)]
+    assert any("Revocation" in name and "hors de l’ordre du jour envoyé" in name for name in names)
+    assembly.page.setFocus()
+    for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
+        assembly.key(key)
+    assert assembly.app.voting.resolutions(assembly.meeting)[-1].state is ResolutionState.ADOPTED
+    assembly.page.context.ask = lambda *_args, **_more: True
+    assembly.page.header.end.click()
+    assembly.settle()
+    minutes = generate_minutes(assembly.app, assembly.meeting)
+    assert "ajoutée à l’ordre du jour après l’envoi des convocations. Incident de seance." in minutes
+    with assembly.app.store.write("Sample") as unit:
+        unit.load(Meeting, assembly.meeting).convened_on = None
+    minutes = generate_minutes(assembly.app, assembly.meeting)
+    assert "ne figurait pas à l’ordre du jour. Incident de seance." in minutes
+    assert minutes.count("Incident de seance") == 1
+
+
+def test_an_assembly_asks_why_it_votes_what_was_not_announced(assembly: Held) -> None:  # noqa: F811
+    in_session(assembly)
+    count = len(assembly.states())
+    write(assembly, "Un voyage", "")
+    editor = assembly.page.centre.resolution_editor
+    assert editor.isVisible()
+    assert editor.form.invalid_keys() == ("explanation",)
+    assert len(assembly.states()) == count
+
+
+def test_what_is_written_outlives_an_arrival_and_is_undone_whole(held: Held) -> None:  # noqa: F811
+    open_sitting(held, 12)
+    before = [row.title for row in held.app.voting.resolutions(held.meeting)]
+    held.page.setFocus()
+    held.key(Qt.Key.Key_F7)
+    held.type("Un don")
+    check_in_members(held, list(held.people)[12])
+    editor = held.page.centre.resolution_editor
+    assert editor.isVisible()
+    assert not editor.form.fields["explanation"].isVisibleTo(editor)  # nothing was announced to a board by letter
+    held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    assert [row.title for row in held.app.voting.resolutions(held.meeting)] == [*before, "Un don"]
+    assert held.page.vote.card.late.text == ""
+    held.app.undo()
+    held.settle()
+    assert [row.title for row in held.app.voting.resolutions(held.meeting)] == before
+    assert held.page.vote.card.title.text() == before[0]
+
+
+def test_a_running_vote_stays_in_front_when_a_resolution_is_added(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    held.key(Qt.Key.Key_P)
+    held.type("12")
+    write(held, "Un don", "")
+    assert held.page.vote.card.title.text() == "Approbation du procès-verbal"
+    assert next(iter(held.page.vote.boxes.values())).value == 12
+    assert held.states()[0] is ResolutionState.OPEN
+    assert held.states()[-1] is ResolutionState.PENDING
+
+
+def test_a_second_vote_on_an_item_is_told_with_it_and_not_as_added_late(assembly: Held) -> None:  # noqa: F811
+    """PAPERS-07."""
+    assembly.app.meetings.convene(assembly.meeting)
+    in_session(assembly)
+    for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
+        assembly.key(key)
+    assembly.page.choose_point(assembly.page.points[0].key)
+    assembly.settle()
+    assert assembly.page.points[0].is_done
+    write(assembly, "Un don", "")
+    row = next(
+        resolution for resolution in assembly.app.voting.resolutions(assembly.meeting) if resolution.title == "Un don"
+    )
+    assert (row.agenda_item_id, row.is_late) == (assembly.page.points[0].item_id, False)
+    text = generate_minutes(assembly.app, assembly.meeting)
+    assert "Autres votes" not in text
+    assert "après l’envoi des convocations" not in text

@@ -1,0 +1,204 @@
+"""No dead end in a sitting: the key that is announced acts, and what is refused can be mended from there."""
+
+# ruff: noqa: F811
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind, TieBreak
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.voting.commands import RecordRound
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting_election import answer, plain
+from tests.helpers.ui.live_meeting_voting_methods import HOURS, VERSIONS, app_theme, elect, sit
+from tests.helpers.ui.signing_steps import dialog
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
+
+SMALL = (911, 485)
+
+
+def is_visible(widget: QWidget) -> bool:
+    return widget.visibleRegion().boundingRect() == widget.rect()
+
+
+def list_of_three(held: Held, hands: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
+    """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
+    sit(held, hands, size=SMALL)
+    choose_voting_method(hands, 4)
+    asked = dialog(ElectionSetupDialog)
+    asked.form.restore_draft({"body_id": CommitteeKind.BUREAU} | ({"seats": seats} if seats else {}))
+    for name in ("Basile", "Clémence"):
+        asked.person.setText(name)
+        asked.add_candidate()
+        hands.wait()
+    hands.type("damien")
+    return asked
+
+
+def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(held: Held, hands: SimulatedUser) -> None:
+    asked = list_of_three(held, hands)
+    assert asked.form.fields["term_months"].isVisible()
+    asked.form.restore_draft({"term_months": 24})
+    hands.press("Ctrl+Return")
+    hands.wait()
+    (election,) = held.app.voting.elections(held.meeting)
+    assert (election.seats, len(election.active_candidates), election.term_months) == (3, 3, 24)
+    assert held.page.current == f"election:{election.id}"
+
+
+@pytest.mark.parametrize("is_by_keys", [False, True])
+def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: SimulatedUser, is_by_keys: bool) -> None:
+    list_of_three(held, hands, seats="2")
+    hands.press("Ctrl+Return")
+    held.page.activateWindow()
+    hands.wait()
+    assert is_visible(held.page.vote.card.candidates_button)
+    app_theme(held)
+    if is_by_keys:
+        choose_voting_method(hands, 4)
+    else:
+        hands.click(held.page.vote.card.candidates_button)
+    form = dialog(ElectionSetupDialog).form
+    assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
+    form.restore_draft({"seats": "3"})
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert held.app.voting.elections(held.meeting)[0].seats == 3
+
+
+def tie(held: Held, hands: SimulatedUser) -> int:
+    election = elect(held, hands, 2, "Basile", "Clémence", "Damien")
+    choose_voting_method(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 15, 2, 9, 8, 9, 8)
+    return election
+
+
+def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, hands: SimulatedUser) -> None:
+    held.app.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
+        )
+    )
+    election, view = tie(held, hands), held.page.election
+    held.page.resize(*SMALL)
+    hands.wait()
+    assert (read_result_strip(held.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (
+        "Vers le tour 2",
+        True,
+        True,
+    )
+    app_theme(held)
+    hands.click(view.main)
+    assert [line.state.text for line in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 9, 8, 9, 8)
+    assert not view.main.isEnabled()
+    hands.click(view.lot)
+    hands.click(view.main)
+    ended = held.app.voting.election(election)
+    assert sorted(candidate.elected_in or 0 for candidate in ended.candidates) == [0, 1, 2]
+    held.app.live_meeting.close_meeting(held.meeting)
+    first = ended.round_rows[0]
+    held.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
+
+
+def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, hands: SimulatedUser) -> None:
+    set_rule(held.app, "tie_break", TieBreak.LOT.value)
+    (round_,) = held.app.voting.election(tie(held, hands)).round_rows
+    assert not held.page.election.main.isEnabled()
+    with pytest.raises(LotRequiredError):
+        held.app.voting.close_round(round_.id, leaves_tie=True)
+
+
+def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twice(
+    held: Held, hands: SimulatedUser
+) -> None:
+    page = held.page
+    page.resize(*SMALL)
+    page.activateWindow()
+    check_in_people(held)
+    assert is_visible(page.opening.open)
+    page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
+    hands.type("gue")
+    hands.press("Return", "Return")
+    assert held.app.live_meeting.detail(held.meeting).opened_at is None
+    page.presence.check_in._repeat_guard.stop()
+    hands.press("Return")
+    assert held.app.live_meeting.detail(held.meeting).opened_at is not None
+
+
+def test_enter_proclaims_from_any_box_once_all_mentions_are_counted(held: Held, hands: SimulatedUser) -> None:
+    sit(held, hands, HOURS)
+    hands.type("a")
+    hands.wait(1000)
+    count_boxes(hands, 9, 8, 0, 0, 0, 4, 4, 4, 3, 2, 1)
+    hands.press("Return")
+    count_boxes(hands, 16)
+    hands.press("Return")
+    assert held.states()[0] is ResolutionState.ADOPTED
+
+
+def test_on_a_small_window_the_versions_are_read_above_their_boxes(held: Held, hands: SimulatedUser) -> None:
+    sit(held, hands, VERSIONS, SMALL)
+    card = held.page.vote.card
+    assert card.expand_button.text() == "Textes"
+    hands.click(card.expand_button)
+    assert "C : Un seul collège." in plain(card.text.text())
+    assert is_visible(card.text)
+
+
+def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: SimulatedUser) -> None:
+    held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
+    sit(held, hands)
+    for row in held.app.voting.resolutions(held.meeting):
+        held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
+    hands.wait()
+    held.page.choose_point(next(point.key for point in held.page.points if point.title == "Divers"))
+    hands.wait()
+    assert (held.focus(), held.page.discussion.next.text()) == (held.page.discussion.next, "Lever la séance")
+    asked = answer(held)
+    hands.press("Return")
+    assert [title for title, _text in asked] == ["Lever la séance ?"]
+    assert held.app.live_meeting.detail(held.meeting).closed_at is not None
+
+
+@pytest.mark.parametrize("key", ["Return", "Esc", "F3"])
+def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, hands: SimulatedUser, key: str) -> None:
+    sit(held, hands, size=SMALL)
+    held.page.new_record()
+    hands.type("Vu")
+    hands.press(key)
+    assert (held.page.presence.isVisible(), held.page.agenda.isVisible()) == (True, False)
+
+
+def test_an_amendment_takes_one_key_and_its_author_three_letters(held: Held, hands: SimulatedUser) -> None:
+    first = sit(held, hands)
+    held.app.voting.amend(first, "Tout.")
+    hands.type("t")
+    hands.wait(1000)
+    asked = dialog(FactDialog)
+    asked.form.restore_draft({"text": "Rien.", "amended_by": "xyz"})
+    asked.submit()
+    assert asked.form.invalid_keys() == ("amended_by",)
+    hands.type("gue")
+    hands.press("Return")
+    assert asked.form.value("amended_by") == "Léa Guérin"
+    hands.press("Ctrl+Return")
+    items = held.app.minutes.page(held.meeting).facts.all_items
+    assert [resolution.amended_by for item in items for resolution in item.resolutions if resolution.id == first] == [
+        "Léa Guérin"
+    ]

@@ -1,0 +1,63 @@
+"""A secret ballot asked for in the window of the sitting."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtCore import Qt
+
+from secretariat.features.meetings.ui.live_meeting.recusal_and_secret_ballot import (
+    build_vote_method_menu,
+    format_secret_ballot_rule,
+)
+from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+
+
+@pytest.mark.parametrize("width", [911, 1366])
+def test_voters_who_are_enough_get_a_secret_ballot_from_the_keyboard(held: Held, width: int) -> None:  # noqa: F811
+    held.page.resize(width, 720)
+    set_rule(held.app, "secret_if_asked_by", 3)
+    open_sitting(held)
+    held.page.setFocus()
+    held.key(Qt.Key.Key_S)
+    panel = held.page.centre.secrecy
+    assert panel.isVisible()
+    assert panel.rule.text() == "Scrutin secret de droit si 3 votants sur 17 le demandent (art. 9)."
+    held.type("2")
+    held.key(Qt.Key.Key_Return)
+    assert panel.isVisible()
+    assert "au moins 3 votants" in panel.error_label.text()
+    assert_accessible(held.page)
+    assert_no_cut_text(held.page, allow_elided=True)
+    panel.count.selectAll()
+    held.type("4")
+    held.key(Qt.Key.Key_Return)
+    assert panel.isHidden()
+    assert held.app.voting.resolutions(held.meeting)[0].method is VoteProcedure.SECRET
+    assert "4 votants demandent le scrutin secret" in held.page.agenda.notes.text.text()
+
+
+def test_the_menu_of_ways_of_voting_says_who_may_impose_secrecy(held: Held) -> None:  # noqa: F811
+    open_sitting(held, 9)
+    detail = held.app.voting.vote_detail(held.app.voting.resolutions(held.meeting)[0].id)
+    menu = build_vote_method_menu(held.page, detail, lambda _method: None, held.page.vote.request_secret_ballot)
+    last = menu.actions()[-1]
+    assert last.text() == "Scrutin secret de droit si 1 votant sur 9 le demande…"
+    last.trigger()
+    assert held.page.centre.secrecy.isVisible()
+    held.page.on_escape()
+    assert held.page.centre.secrecy.isHidden()
+
+
+def test_the_menu_offers_nothing_where_nobody_may_impose_it(held: Held) -> None:  # noqa: F811
+    set_rule(held.app, "secret_if_asked_by", None)
+    open_sitting(held, 9)
+    detail = held.app.voting.vote_detail(held.app.voting.resolutions(held.meeting)[0].id)
+    assert format_secret_ballot_rule(detail) == "Personne ne peut imposer le scrutin secret (art. 9)"
+    assert (
+        not build_vote_method_menu(held.page, detail, lambda _method: None, held.page.vote.request_secret_ballot)
+        .actions()[-1]
+        .isEnabled()
+    )

@@ -1,0 +1,392 @@
+"""Other ways to vote than for or against, in the window of a sitting, by the keys."""
+
+# ruff: noqa: F811
+from __future__ import annotations
+
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+
+import pytest
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.live_meeting.data_loader import load_live_meeting_data
+from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
+from secretariat.features.meetings.voting.models import VoteCount
+from secretariat.features.meetings.voting.rules.enums import (
+    BallotChoice,
+    ElectionKind,
+    ResolutionState,
+    VoteChannel,
+    VoteProcedure,
+)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)
+from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
+from tests.helpers.ui.live_meeting_election import answer, plain
+from tests.helpers.ui.live_meeting_voting_methods import HOURS, VERSIONS, app_theme, elect, sit
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, count_keys, read_result_strip
+
+SIZES = pytest.mark.parametrize("size", [(1366, 720), (911, 485)])
+
+
+def show_room_screen(held: Held, hands: SimulatedUser) -> ProjectorWindow:
+    held.page.show_screen()
+    held.page.activateWindow()
+    hands.wait()
+    assert held.page.screen_window is not None
+    return held.page.screen_window
+
+
+def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, hands: SimulatedUser) -> None:
+    first, page = sit(held, hands), held.page
+    hands.type("m")
+    hands.wait(1000)
+    assert page.method_actions.popup.isVisible()
+    app_theme(held)
+    hands.press("Esc")
+    assert not page.method_actions.popup.isVisible()
+    choose_voting_method(hands, 2, ["Ici"])
+    assert page.method_actions.editor.form.invalid_keys() == ("proposals",)
+    hands.type("Ailleurs")
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert page.vote.card.voting_method_button.text() == "Entre 2 versions"
+    count_keys(hands, "a9 br")
+    assert read_result_strip(page)[:2] == ("Version A retenue", "9 voix sur 17, il en fallait 9.")
+    asked = answer(held)
+    choose_voting_method(hands, 1)
+    assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
+    count_keys(hands, "pr")
+    assert held.app.voting.vote_detail(first).tally == VoteTally(for_count=17)
+
+
+@SIZES
+def test_versions_go_to_a_second_round_and_to_a_final_vote(
+    held: Held, hands: SimulatedUser, size: tuple[int, int]
+) -> None:
+    first, page = sit(held, hands, VERSIONS, size), held.page
+    page.vote.versions.final.click()
+    hands.wait()
+    count_keys(hands, "a5 b7 c3 sr")
+    assert read_result_strip(page) == (
+        "Aucune version n’a 8 voix",
+        "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
+        "Second tour entre B et A",
+    )
+    app_theme(held)
+    hands.press_twice("Return")
+    assert list(page.vote.boxes)[:3] == ["A", "B", BallotChoice.ABSTENTION]
+    count_keys(hands, "6 br")
+    assert read_result_strip(page)[::2] == ("Version B retenue", "Passer au vote final")
+    hands.press("Return")
+    hands.wait()
+    assert page.vote.card.text.text() == "Deux collèges."
+    count_keys(hands, "p15 cr")
+    hands.press("Return")
+    hands.wait()
+    row = held.app.voting.resolutions(held.meeting)[0]
+    assert (row.id, row.state, len(row.earlier)) == (first, ResolutionState.ADOPTED, 2)
+
+
+def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held: Held, hands: SimulatedUser) -> None:
+    first = sit(held, hands, replace(VERSIONS, proposals=tuple("abcde")))
+    held.app.voting.set_method(first, VoteProcedure.SECRET)
+    screen, vote = show_room_screen(held, hands), held.page.vote
+    count_keys(hands, "e10 d2")
+    assert len({box.y() for box in vote.boxes.values()}) == 7
+    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins sur 17"
+    assert (vote.boxes["E"].detail.text(), {line[2] for line in screen.lines}) == ("", {""})
+    app_theme(held)
+    count_keys(hands, "sr")
+    hands.press("Return")
+    hands.wait()
+    assert plain(screen.progress.text()).endswith(": version E retenue")
+    held.page.choose_point(f"resolution:{first}")
+    hands.wait()
+    assert (screen.state.text(), screen.lines[4]) == ("Version E retenue", ("E", "e", "10", True))
+    screen.close()
+
+
+@SIZES
+def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: SimulatedUser, size: tuple[int, int]) -> None:
+    sit(held, hands, HOURS, size)
+    page = held.page
+    hands.type("a")
+    count_boxes(hands, 5, 6, 3, 2, "r", 4, 5, 4, 2, "r", 1, 2, 3, 5, 4)
+    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == ("Proposition C : il manque 2 voix.", False)
+    hands.type("r")
+    assert read_result_strip(page)[:2] == ("Proposition A retenue", "Mention « Bien », devant B et C.")
+    panel = page.vote.mentions
+    assert [line.mention.text for line in panel.lines.values()] == ["Bien", "Bien", "Insuffisant"]
+    assert plain(panel.step_labels[1].text()).endswith("Voix en dessous de « Bien » : 6 pour A, 8 pour B.")
+    app_theme(held)
+    hands.type("b")
+    count_boxes(hands, 5, 6, 3, 2, 1)
+    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == ("A et B sont à égalité parfaite", False)
+    page.vote.settle.click()
+    hands.wait()
+    assert read_result_strip(page)[0].endswith("retenue")
+    page.vote.act()
+    hands.wait()
+    assert held.states()[0] is ResolutionState.ADOPTED
+
+
+def test_mentions_are_typed_for_each_college(assembly: Held, hands: SimulatedUser) -> None:
+    app, page = assembly.app, assembly.page
+    enable_colleges(assembly)
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Horaires", ballot=Ballot.OPEN))
+    app.voting.set_question(app.voting.create_resolutions_from_agenda(assembly.meeting)[0], HOURS)
+    check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    page.opening.act()
+    page.activateWindow()
+    page.choose_point(next(point.key for point in page.points if point.resolution))
+    hands.wait()
+    page.vote.act()
+    hands.wait()
+    panel = page.vote.mentions
+    for college, boxes in (("Entreprises", ("A5", "B1", "C3")), ("Écoles", ("A1", "B5", "C3"))):
+        panel.college.set_value(college)
+        panel.college.activated.emit(0)
+        for box in boxes:
+            panel.focus_box(box)
+            count_keys(hands, "r")
+            hands.wait(3000)
+    assert read_result_strip(page)[:2] == ("Proposition B retenue", "Mention « Très bien », devant C et A.")
+
+
+def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:
+    election, page = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa"), held.page
+    choose_voting_method(hands, 3)
+    hands.press("Return")
+    hands.wait()
+    card = page.election.candidates
+    ballot = list(card.order)
+    count_boxes(hands, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
+    assert card.order == ballot
+    hands.press("Tab")
+    count_boxes(hands, 0)
+    assert card.order == ballot[::-1]
+    states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
+    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Plus de non"]
+    assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
+        False,
+        False,
+        True,
+        False,
+    ]
+    assert read_result_strip(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
+    for size in ((1366, 720), (911, 485)):
+        page.resize(*size)
+        hands.wait()
+        app_theme(held)
+        assert all(bar.isVisible() and bar.width() >= 48 for line in card.lines.values() for bar in line.bars)
+    hands.press("Return")
+    hands.wait()
+    assert held.app.voting.election(election).is_closed
+    assert [line[2] for line in show_room_screen(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
+
+
+def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: SimulatedUser) -> None:
+    election = elect(held, hands, 2, "Basile", "Clémence")
+    choose_voting_method(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 8, 8, 9, 1)
+    hands.press("Return", "Return")
+    hands.wait()
+    assert read_result_strip(held.page)[::2] == ("1 élu, 1 siège vacant", "Nouveau tour")
+    assert held.page.election.end.text() == "Laisser vacant"
+    held.page.election.end.click()
+    hands.wait()
+    assert held.app.voting.election(election).is_closed
+
+
+def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: SimulatedUser) -> None:
+    election, page = elect(held, hands, 3, "Basile", "Clémence", "Damien"), held.page
+    assert page.election.slate_button.isVisible()
+    choose_voting_method(hands, 4)
+    assert [point.key for point in page.points].count(f"election:{election}") == 1
+    hands.click(page.vote.card.split_button)
+    assert page.election.voting_method_button.text() == "Oui ou non par candidat"
+    choose_voting_method(hands, 4)
+    count_keys(hands, "p14 c1 ar")
+    text, detail, verb = read_result_strip(page)
+    assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
+    assert detail.startswith("14 pour, 1 contre, 2 abstentions. Mandats jusqu’au ")
+    app_theme(held)
+    hands.press("Return")
+    hands.wait()
+    assert all(candidate.mandate_id for candidate in held.app.voting.election(election).candidates)
+
+
+@pytest.mark.parametrize("is_by_enter", [False, True])
+def test_the_first_election_of_an_association_makes_its_body(
+    assembly: Held, hands: SimulatedUser, is_by_enter: bool
+) -> None:
+    """MEETINGS-09; and MEETINGS-19: an item under a secret ballot gives a secret election."""
+    app, page, title = assembly.app, assembly.page, "Élection du conseil"
+    assert not [committee for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD]
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title=title, ballot=Ballot.SECRET))
+    check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    page.opening.act()
+    page.activateWindow()
+    hands.wait()
+    page.choose_point(page.points[0].key)
+    hands.wait()
+    page.choose_point(next(point.key for point in page.points if point.title == title))
+    hands.wait()
+    assert page.focusWidget() is page.centre.no_candidates.enter
+    assert page.centre.no_candidates.enter.isVisible()
+    assert not page.vote.enter_key.isVisible()
+    app_theme(assembly)
+    if is_by_enter:
+        hands.press("Return")
+        hands.wait()
+    else:
+        choose_voting_method(hands, 3)
+    shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
+    dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
+    dialog.form.restore_draft({"term_months": 24})
+    for name in ("Claire Aubert", "Quelqu’un d’autre"):
+        dialog.person.setText(name)
+        dialog.add_candidate()
+        hands.wait()
+    dialog.save()
+    hands.wait()
+    (election,) = app.voting.elections(assembly.meeting)
+    assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
+    kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
+    assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
+
+
+def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, hands: SimulatedUser) -> None:
+    """On a slow computer figures were lost, and others proclaimed than those shown."""
+    page, election = held.page, elect(held, hands, 1, "Basile", "Clémence")
+
+    def overtake(keep: Callable[[], None]) -> None:
+        with ThreadPoolExecutor(1) as executor:
+            old = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+        keep()
+        page.setFocus()
+        page.show_data(old)
+
+    page.election.act()
+    hands.wait()
+    QTest.keyClicks(page.election.ballots, "17")
+    overtake(page.election.flush_autosave)
+    assert page.election.ballots.text() == "17"
+    hands.wait()
+    held.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
+    resolution = held.app.voting.resolutions(held.meeting)[0].id
+    held.app.voting.open_vote(resolution)
+    page.choose_point(f"resolution:{resolution}")
+    hands.wait()
+    page.vote.take_focus()
+    QTest.keyClicks(held.focus(), "9")
+    overtake(page.vote.flush_autosave)
+    assert page.vote.entry is not None
+    assert [count.tally for count in page.vote.entry.typed_counts()] == [VoteTally(for_count=9)]
+    hands.wait()
+
+
+@pytest.mark.parametrize(("rounds", "majority"), [(2, "majorité absolue"), (1, "majorité relative")])
+def test_a_running_round_says_its_own_majority(held: Held, hands: SimulatedUser, rounds: int, majority: str) -> None:
+    """MEETINGS-19."""
+    set_rule(held.app, "first_round_is_absolute", True)
+    elect(held, hands, 1, "Basile", "Clémence", rounds=rounds)
+    hands.press("Return")
+    count_boxes(hands, 17)
+    assert majority in held.page.election.expressed.text()
+
+
+def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, hands: SimulatedUser) -> None:
+    """MEETINGS-08, where the vote comes back once the end was reached."""
+    sit(held, hands)
+    for row in held.app.voting.resolutions(held.meeting):
+        held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
+    hands.wait()
+    held.page.go_next()
+    hands.wait()
+    assert held.page.current_point() is None
+    held.app.undo()
+    hands.wait()
+    assert held.page.centre.is_showing(held.page.vote)
+
+
+def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: Held, hands: SimulatedUser) -> None:
+    first = sit(held, hands)
+    with held.app.store.write("Online") as unit:
+        unit.add(VoteCount(resolution_id=first, counted_as=VoteChannel.ELECTRONIC, for_count=5))
+    count_keys(hands, "p12")
+    assert held.page.vote.boxes[BallotChoice.FOR].value == 17
+
+
+def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded(
+    held: Held, hands: SimulatedUser
+) -> None:
+    """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
+    election, page = elect(held, hands, 1, "Basile", "Clémence"), held.page
+    choose_voting_method(hands, 3)
+    hands.press("Return")
+    hands.wait()
+    count_boxes(hands, 17, 0, 0, 9, 5)
+    with ThreadPoolExecutor() as beside:
+        older = beside.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+    with hands.slow_computer():
+        hands.press("Tab")
+        count_boxes(hands, 12, 3)
+        page.show_data(older)
+        assert [box.text() for box in page.election.candidates.boxes] == ["9", "5", "12", "3"]
+    hands.wait(1000)
+    page.election.act()
+    hands.wait()
+    (counted,) = held.app.voting.election(election).round_rows
+    assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])
+
+
+def test_the_result_stays_in_sight_in_a_low_window(held: Held, hands: SimulatedUser) -> None:
+    sit(held, hands, HOURS, (911, 485))
+    hands.type("a")
+    hands.wait(1000)
+    count_boxes(hands, 5, 5, 3, 2, "r", 4, 4, 4, 3, "r", 1, 1, 5, 5, "r")
+    proclaim = held.page.vote.proclaim
+    assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
+
+
+def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, hands: SimulatedUser) -> None:
+    sit(held, hands, VERSIONS, (911, 472))
+    count_keys(hands, "a5 b7 cr")
+    held.page.resize(911, 472)  # which it can once it is compact
+    hands.wait()
+    vote = held.page.vote
+    vote.card.text.setText("L’assemblée décide d’affecter le résultat\ncomme il lui est proposé.")
+    vote.card.text.show()
+    hands.wait()
+    assert vote.counts.bar.visibleRegion().boundingRect() == vote.counts.bar.rect()
+
+
+def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, hands: SimulatedUser) -> None:
+    elect(held, hands, 2, "Basile", "Clémence")
+    choose_voting_method(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, "r", 0, 0, 17, 0, 9, 5)
+    hands.wait(2_000)
+    card = held.page.election.candidates
+    card._layout_key = ()  # as after a new start
+    held.page.refresh()
+    hands.wait()
+    assert [box.text() for box in card.boxes] == ["17", "0", "9", "5"]
+
+
+def test_where_all_are_in_the_room_its_line_shows_what_was_counted(held: Held, hands: SimulatedUser) -> None:
+    sit(held, hands)
+    count_keys(hands, "p12 cr")
+    cells = held.page.vote.table._cells.values()
+    assert [(cell.text(), cell.placeholderText()) for cell in cells] == [("", "12"), ("", "5"), ("", "0")]

@@ -1,0 +1,506 @@
+"""The Réunions & PV tab, with its real services on a real file."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint, QRect, Qt
+from PySide6.QtGui import QPainter, QPixmap
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import MailingRoute, Route, SendConvocationRoute
+from secretariat.features.meetings.commands import SaveDocument
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.ui.labels_and_status_pills import build_list_pill, build_meeting_steps
+from secretariat.features.meetings.ui.meeting_list import MeetingDelegate
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.commands import AddMember, ChangeState
+from secretariat.features.members.rules import State
+from secretariat.ui.context import UiContext
+from tests.helpers.services.meetings_sample import (
+    COMPANIES,
+    MeetingSample,
+    convoke,
+    load_default_channels,
+    mark_convocations_sent,
+)
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.meetings import NOON
+from tests.helpers.ui.meetings import app as app
+from tests.helpers.ui.meetings import clock as clock
+from tests.helpers.ui.meetings import context as context
+from tests.helpers.ui.meetings import notice_texts as notice_texts
+from tests.helpers.ui.meetings import page as page
+from tests.helpers.ui.meetings import sample as sample
+from tests.helpers.ui.meetings import settle as settle
+from tests.helpers.ui.page_setup import Settle
+
+
+def test_the_tab_shows_the_meeting_and_cuts_no_word(page: MeetingsPage, settle: Settle) -> None:
+    assert [row.reference for row in page.list.shown_rows()] == ["2027-AGO-01"]
+    assert page.view.header.title.text() == "Assemblée générale ordinaire 2027"
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+    for step in ("roll", "attend", "minutes"):
+        page.go_to_step(step)
+        settle()
+        assert_accessible(page)
+        assert_no_cut_text(page, allow_elided=True)
+    page.show_committees()
+    settle()
+    assert_no_cut_text(page, allow_elided=True)
+
+
+def test_a_meeting_of_another_year_is_listed_with_its_year(page: MeetingsPage) -> None:
+    painted: list[str] = []
+
+    class Heard(QPainter):
+        def drawText(self, *given: object) -> None:
+            painted.append(str(given[-1]))
+            super().drawText(*given)
+
+    def paint_at(today: date) -> str:
+        painted.clear()
+        painter = Heard(picture)
+        MeetingDelegate.paint_date(painter, date(2027, 6, 17), today, QRect(0, 0, 300, 49), False)
+        painter.end()
+        model = page.list.view.model()
+        page.list.show_rows(page.list.shown_rows(), today, None)
+        return str(model.index(1, 0).data(Qt.ItemDataRole.AccessibleTextRole))
+
+    picture = QPixmap(300, 49)
+    assert paint_at(date(2027, 6, 1)).startswith("17\u00a0juin, ")
+    assert painted == ["17", "juin"]
+    assert paint_at(date(2028, 1, 5)).startswith("17\u00a0juin\u00a027, ")
+    assert painted == ["17", "juin", "2027"]
+
+
+def test_the_rail_says_the_last_day_of_sending_itself(app: Application, sample: MeetingSample) -> None:
+    detail = app.meetings.detail(sample.meeting_id)
+    later = replace(detail, sending=replace(detail.sending, last_on=date(2027, 6, 8), days_left=7))
+    assert [step.detail for step in build_meeting_steps(later) if step.key == "convene"] == ["jusqu’au 8\u00a0juin"]
+
+
+def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
+    detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
+    steps = {step.key: step for step in build_meeting_steps(detail)}
+    assert (steps["convene"].state, steps["convene"].detail) == ("later", "non convoquée")
+    assert steps["proxies"].state == "later"
+    assert steps["attend"].state == "current"
+    page.view.rules.show_detail(detail)
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
+    assert "Aucune convocation n’est partie" in rules_text
+
+
+def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
+    assert "Quinze jours francs avant le 17 juin\u00a0: dernier envoi le mardi 1er juin." in rules_text
+    assert "Envoyer aujourd’hui au plus tard" in rules_text
+    assert "4 voix\u00a0: 6 adhérents moins 2 sans droit de vote" in page.view.quorum.sentence.text()
+    page.view.rules.toggle_computation()
+    assert not page.view.rules.steps.isHidden()
+
+
+def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    """MEETINGS-18: after « Créer » the meeting of before stayed on screen."""
+    page.new_record()
+    settle()
+    form = page.editor.form
+    form.set_values({"kind": "board", "held_on": date(2027, 9, 14), "starts": time(12, 0), "room": "Siège"})
+    page.editor.submit()
+    settle()
+    rows = app.meetings.meetings()
+    assert [row.reference for row in rows if row.kind == "board"] == ["2027-CA-01"]
+    assert page.right.currentWidget() is page.view
+    assert page.view.detail is not None
+    assert page.view.detail.reference == "2027-CA-01"
+
+
+def test_a_click_on_the_meeting_already_chosen_brings_it_back(page: MeetingsPage, settle: Settle) -> None:
+    """MEETINGS-18: it did nothing while the bodies or the decisions were shown."""
+    point = page.list.view.visualRect(page.list.view.currentIndex()).center()
+    for show in (page.show_committees, page.show_decisions, page.show_minute_book):
+        show()
+        settle()
+        QTest.mouseClick(page.list.view.viewport(), Qt.MouseButton.LeftButton, pos=point)
+        settle()
+        assert page.right.currentWidget() is page.view
+
+
+def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
+    """MEETINGS-18: the left column fell apart."""
+    before = page.list.chips.mapTo(page.list, QPoint()), page.list.committees.mapTo(page.list, QPoint())
+    page.list.search.setText("xyzzy")
+    page.list._apply_filters()
+    settle()
+    assert page.list.empty.isVisible()
+    assert (page.list.chips.mapTo(page.list, QPoint()), page.list.committees.mapTo(page.list, QPoint())) == before
+
+
+def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: MeetingSample) -> None:
+    """MEETINGS-18: it stayed under « À venir »."""
+    app.store.clock = FixedClock(datetime(2027, 6, 17, 19, tzinfo=NOON.tzinfo))
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CLOSED)
+    assert next(row for row in app.meetings.meetings() if row.id == sample.meeting_id).is_past
+
+
+def test_a_held_assembly_shows_the_quorum_of_its_opening(
+    page: MeetingsPage, app: Application, clock: FixedClock, sample: MeetingSample, settle: Settle
+) -> None:
+    """It added those who came after others had left: a quorum that never was."""
+    meeting, evening = sample.meeting_id, datetime(2027, 6, 17, 18, tzinfo=NOON.tzinfo)
+    clock.instant = evening
+    for name in ("Abeille", "Tramontane"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
+    clock.instant = evening + timedelta(minutes=30)
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=sample.members["Abeille"]))
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members["Perdue"]))
+    app.live_meeting.close_meeting(meeting)
+    settle()
+    assert page.view.quorum.gauge.accessibleName().startswith("Quorum\u00a0: 2 ")
+
+
+def test_a_refused_meeting_keeps_its_form_with_the_field_at_fault(page: MeetingsPage, settle: Settle) -> None:
+    page.edit_record()
+    settle()
+    page.editor.form.set_values({"proxies_due_on": date(2027, 6, 30)})
+    page.editor.submit()
+    settle()
+    assert page.right.currentWidget() is page.editor
+    assert page.editor.form.fields["proxies_due_on"].state == "error"
+    page.editor.discard_and_close()
+
+
+def test_the_day_on_which_candidacies_close_is_recorded_as_typed(
+    page: MeetingsPage, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    page.edit_record()
+    settle()
+    page.editor.form.set_values({"candidacies_due_on": date(2027, 6, 9)})
+    page.editor.submit()
+    settle()
+    assert app.meetings.detail(sample.meeting_id).candidacies_due_on == date(2027, 6, 9)
+
+
+def test_items_are_moved_added_and_removed(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    items = page.view.agenda.items
+    items.setFocus()
+    items.setCurrentRow(2)
+    QTest.keyClick(items, Qt.Key.Key_Up, Qt.KeyboardModifier.AltModifier)
+    settle()
+    meeting_id = page.view.detail.id if page.view.detail else 0
+    assert [item.title for item in app.meetings.detail(meeting_id).agenda][1].startswith("Élection")
+    page.editing.edit_item(None)
+    title = page.item_editor.form.fields["title"].control
+    assert isinstance(title, QLineEdit)
+    title.setText("Questions diverses")
+    page.item_editor.submit()
+    settle()
+    assert app.meetings.detail(meeting_id).agenda[-1].title == "Questions diverses"
+    items.setCurrentRow(0)
+    QTest.keyClick(items, Qt.Key.Key_Delete)
+    settle()
+    assert len(app.meetings.detail(meeting_id).agenda) == 3
+
+
+def test_a_dropped_file_is_attached(page: MeetingsPage, app: Application, settle: Settle, tmp_path: Path) -> None:
+    file = tmp_path / "Comptes 2026.pdf"
+    file.write_bytes(b"%PDF-1.4")
+    page.view.documents.dropped.emit(file)
+    settle()
+    assert page.view.detail is not None
+    (document,) = app.meetings.detail(page.view.detail.id).documents
+    assert (document.title, document.file_name) == ("Comptes 2026", "Comptes 2026.pdf")
+
+
+def test_a_file_that_holds_nothing_is_not_attached(
+    page: MeetingsPage, app: Application, settle: Settle, notice_texts: list[str], tmp_path: Path
+) -> None:
+    """A scan under way was « joint », and the members received an empty page."""
+    file = tmp_path / "Rapport moral.pdf"
+    file.write_bytes(b"")
+    page.view.documents.dropped.emit(file)
+    settle()
+    assert "est vide" in notice_texts[-1]
+    assert page.view.detail is not None
+    assert not app.meetings.detail(page.view.detail.id).documents
+
+
+def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    page.go_to_step("roll")
+    page.roll.chips.choose("silent")
+    shown = [line.entry.name for line in page.roll.model.shown_rows()]
+    assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
+    page.roll.freeze.click()
+    settle()
+    assert page.roll.pill.text == "Arrêtée"
+    assert page.roll.freeze.isHidden()
+    assert page.view.detail is not None
+    assert app.meetings.roll(page.view.detail.id).frozen_at is not None
+
+
+def test_attendance_is_marked_with_one_key(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    page.go_to_step("attend")
+    settle()
+    table = page.attendance.table
+    table.setFocus()
+    table.select_id(page.attendance.model.shown_rows()[0].id)
+    QTest.keyClick(table, Qt.Key.Key_P)
+    settle()
+    assert page.view.detail is not None
+    assert app.meetings.detail(page.view.detail.id).presences[AttendanceStatus.PRESENT] == 1
+
+
+def test_a_guest_added_by_mistake_is_removed_from_the_attendance(page: MeetingsPage, settle: Settle) -> None:
+    page.go_to_step("attend")
+    settle()
+    view = page.attendance
+    expected = [line.id for line in view.model.rows]
+    view.guest.setText("Zoé Quelconque")
+    QTest.keyClick(view.guest, Qt.Key.Key_Return)
+    settle()
+    (guest,) = (line for line in view.model.rows if line.id not in expected)
+    view.table.select_id(guest.id)
+    view.clear_button.click()
+    settle()
+    assert [line.id for line in view.model.rows] == expected
+
+
+def test_a_proxy_needs_the_name_of_its_holder(page: MeetingsPage, settle: Settle, notice_texts: list[str]) -> None:
+    page.go_to_step("attend")
+    settle()
+    page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
+    page.attendance.mark_selected(AttendanceStatus.REPRESENTED)
+    assert any("mandataire" in text for text in notice_texts)
+
+
+def test_minutes_are_kept_as_typed_and_leaving_loses_nothing(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    page.go_to_step("minutes")
+    settle()
+    page.minutes.begin.click()
+    settle()
+    page.minutes.text.go_to_fact("opening", to_write=True)
+    page.minutes.text.insertPlainText("La séance est ouverte.")
+    page.show_meeting()
+    settle()
+    assert page.view.detail is not None
+    kept = app.meetings.minutes(page.view.detail.id)
+    assert kept.body.startswith("{{opening}}\n\nLa séance est ouverte.\n\n")
+    assert app.meetings.detail(page.view.detail.id).minutes_state is MinutesState.DRAFT
+
+
+def test_minutes_offer_what_markdown_keeps(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    body = "# Titre\n\nUn **mot** et un *autre*.\n\n- un\n- deux\n\n|A|B|\n|---|---|\n|1|2|\n"
+    app.minutes.save_text(sample.meeting_id, "", body)
+    page.go_to_step("minutes")
+    settle()
+    text = page.minutes.text
+    for word in ("Titre", "et un", "deux", "B"):
+        text.document().find(word, 90).insertText(f"{word}s")
+    assert text.body() == (
+        "# Titres\n\nUn **mot** et uns *autre*.\n\n- un\n\n- deuxs\n\n| A | Bs |\n|---|---|\n| 1 | 2 |\n"
+    )
+
+
+def test_unsaved_minutes_come_back_from_their_draft(
+    page: MeetingsPage, context: UiContext, settle: Settle, sample: MeetingSample
+) -> None:
+    context.drafts.save(f"minutes:{sample.meeting_id}", {"body": "Perdu sinon.", "chaired_by": "", "secretary": ""})
+    page.go_to_step("minutes")
+    settle()
+    assert "Perdu sinon." in page.minutes.text.toPlainText()
+    page.minutes.save_now()
+    settle()
+    assert context.drafts.get(f"minutes:{sample.meeting_id}") is None
+
+
+def test_noting_once_more_what_was_just_noted_says_nothing(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample, notice_texts: list[str]
+) -> None:
+    """An impatient click, before the list was read again."""
+    channels = load_default_channels(app, sample.meeting_id)
+    convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
+    settle()
+    page.view.main.click()
+    settle()
+    waiting = page.register._find_rows_to_mark_sent()
+    assert waiting
+    for _impatient in range(3):
+        page.register._mark_sent(waiting)
+    settle()
+    assert app.meetings.detail(sample.meeting_id).to_send_count == 0
+    assert not [text for text in notice_texts if "Aucune convocation" in text]
+
+
+def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+    chosen = {party_id: (channel,) for party_id, channel in load_default_channels(app, sample.meeting_id).items()}
+    mailing = app.queue_mailing(text, chosen, enclosures=(), sender="bureau@asso.example")
+    settle()
+    assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
+    (listed,) = [row for row in app.meetings.meetings() if row.is_sending]
+    assert listed.id == sample.meeting_id
+    gone_to: list[object] = []
+    page.context.go_to = gone_to.append
+    page.view.main.click()
+    assert gone_to == [MailingRoute(mailing)]
+    app.outbox.pause(mailing)
+    settle()
+    assert page.view.pill.text == "5 convocations à envoyer"
+
+
+def test_the_meeting_is_convened_once_the_sending_is_noted(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    """MAIL-01."""
+    channels = load_default_channels(app, sample.meeting_id)
+    convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
+    settle()
+    assert page.view.pill.text == "5 convocations à envoyer"
+    rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    assert "0 e-mail remis sur 4, 1 lettre à poster" in rules
+    assert "La réunion sera convoquée quand tout sera parti." in rules
+    page.view.main.click()
+    settle()
+    assert page.right.currentWidget() is page.register
+    register = page.register
+    register.search.setText("papier")
+    register.search.searched.emit("papier")
+    assert register.sent.text() == "Noter 1 envoi"
+    register.sent.click()
+    settle()
+    assert (app.meetings.detail(sample.meeting_id).to_send_count, page.view.pill.text) == (
+        4,
+        "4 convocations à envoyer",
+    )
+    register.search.setText("")
+    register.search.searched.emit("")
+    register.sent.click()
+    settle()
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+    assert register.sent.isHidden() or not register.sent.isVisible()
+
+
+def test_a_member_who_came_after_the_convocations_is_convened_alone(
+    page: MeetingsPage, app: Application, clock: FixedClock, settle: Settle, sample: MeetingSample
+) -> None:
+    convoke(app, sample.meeting_id)
+    mark_convocations_sent(app, sample.meeting_id)
+    settle()
+    assert (page.view.pill.text, page.view.detail and page.view.detail.unconvened) == ("Convoquée", ())
+    app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=date(2027, 6, 1)))
+    settle()
+    assert page.view.pill.text == "1 membre à convoquer"
+    assert "Bocage Logiciel" in " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    row = next(meeting for meeting in app.meetings.meetings() if meeting.id == sample.meeting_id)
+    assert (pill := build_list_pill(row, NOON.date())) is not None
+    assert pill.text == "À convoquer"
+    assert page.view.main.text() == "Convoquer 1 membre"
+    gone_to: list[Route] = []
+    page.context.go_to = gone_to.append
+    page.view.main.click()
+    assert gone_to == [SendConvocationRoute(sample.meeting_id)]
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    settle()
+    assert page.view.main.text() == "Prévenir les personnes convoquées"
+    page.view.main.click()
+    assert gone_to == [SendConvocationRoute(sample.meeting_id)] * 2
+    app.undo()
+    settle()
+    clock.instant += timedelta(days=3)  # too late for a newcomer, not for those who were convened
+    page.view.rules.show_detail(app.meetings.detail(sample.meeting_id))
+    settle()
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    assert "Convoquée dans les délais" in rules_text
+    assert "Envoyée aujourd’hui" not in rules_text
+
+
+def test_after_a_convening_by_hand_only_who_joined_since_is_to_be_convened(
+    app: Application, sample: MeetingSample
+) -> None:
+    app.meetings.convene(sample.meeting_id)
+    assert app.meetings.detail(sample.meeting_id).unconvened == ()
+    app.members.add_member(AddMember(name="Verger Numérique", category_id=COMPANIES, joined_on=date(2027, 6, 2)))
+    assert app.meetings.detail(sample.meeting_id).unconvened == ("Verger Numérique",)
+
+
+def test_the_search_finds_a_meeting_by_its_resolutions(page: MeetingsPage, settle: Settle) -> None:
+    page.list.search.setText("quitus")
+    settle()
+    assert len(page.list.shown_rows()) == 1
+    page.list.search.setText("rien de tel")
+    settle()
+    assert page.list.shown_rows() == ()
+    assert not page.list.empty.isHidden()
+    page.list.clear_filters()
+    settle()
+
+
+def test_a_document_that_is_expected_is_shown_so(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport du commissaire"))
+    settle()
+    assert page.view.documents_button.text().endswith("1")
+
+
+def test_no_dialog_stays_after_escape(page: MeetingsPage, settle: Settle) -> None:
+    page.record_actions.show_voter_relations()
+    settle()
+    (dialog,) = page.window().findChildren(QDialog)
+    assert dialog.isVisible()
+    assert dialog.isModal(), "the page cannot be left while its dialog is open"
+    QTest.keyClick(dialog, Qt.Key.Key_Escape)
+    settle()
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    assert page.window().findChildren(QDialog) == []
+
+
+@pytest.mark.parametrize("size", [(900, 452), (1366, 600), (1920, 980)])
+def test_no_word_is_cut_at_any_size(page: MeetingsPage, settle: Settle, size: tuple[int, int]) -> None:
+    page.resize(*size)
+    settle()
+    assert page.width() == size[0]
+    assert_no_cut_text(page, allow_elided=True)
+    for step in ("roll", "attend", "minutes"):
+        page.go_to_step(step)
+        settle()
+        assert_no_cut_text(page, allow_elided=True)
+    page.edit_record()
+    settle()
+    assert_no_cut_text(page, allow_elided=True)
+    page.editor.discard_and_close()
+
+
+def test_a_returned_letter_is_recorded_in_the_register(
+    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    convoke(app, sample.meeting_id, party_ids=[sample.members["Abeille"]])
+    mark_convocations_sent(app, sample.meeting_id)
+    settle()
+    page.go_to_step("register")
+    settle()
+    assert_no_cut_text(page, allow_elided=True)
+    assert_accessible(page)
+    page.register.table.select_id(page.register.model.shown_rows()[0].id)
+    page.register.reason.setText("n’habite pas à l’adresse")
+    page.register.mark.click()
+    settle()
+    (row,) = app.meetings.convocation_log(sample.meeting_id)
+    assert (row.returned_on, row.return_reason) == (date(2027, 6, 1), "n’habite pas à l’adresse")

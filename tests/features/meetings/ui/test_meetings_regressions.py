@@ -1,0 +1,183 @@
+"""What a secretary met while she prepared a meeting: each test is one of her findings."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtGui import QDesktopServices
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import MeetingStep
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveDocument
+from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.models import Category
+from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from tests.helpers.services.meetings_sample import HONORARY, MeetingSample, add_company, convoke, mark_convocations_sent
+from tests.helpers.ui.meetings import Settle, app, clock, context, notice_texts, page, sample, settle  # noqa: F401
+
+
+def test_the_roll_on_screen_follows_a_category_and_its_undoing(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    """MEETINGS-07."""
+
+    def voters() -> int:
+        settle()
+        return sum(row.entry.may_vote for row in page.get_exportable_list().rows)
+
+    page.go_to_step(MeetingStep.ROLL)
+    before = voters()
+    with app.store.write("Category") as unit:
+        unit.get(Category, HONORARY).is_voting = False
+    assert voters() == before - 1
+    app.undo()
+    assert voters() == before
+
+
+def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
+    app: Application, sample: MeetingSample, clock: FixedClock, tmp_path: Path
+) -> None:
+    """MEETINGS-13: two days before the assembly it was « dans les délais », because the others had been."""
+    convoke(app, sample.meeting_id, tmp_path / "letters.pdf")
+    mark_convocations_sent(app, sample.meeting_id)
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+    clock.instant = clock.instant.replace(day=15)
+    add_company(app, "Tardive", ("Madame", "Ève", "Tard"))
+    assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
+        "Trop tard de 14\u00a0jours",
+        "warn",
+    )
+
+
+@pytest.mark.parametrize("part", ["roll", "attendance", "register", "proxies", "decisions", "minute_book"])
+def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
+    """MEETINGS-15: also while the part has nothing to show."""
+    meetings = page.get_exportable_list().title
+    steps = {
+        "roll": MeetingStep.ROLL,
+        "attendance": MeetingStep.ATTEND,
+        "register": MeetingStep.REGISTER,
+        "proxies": MeetingStep.PROXIES,
+        "decisions": MeetingStep.DECISIONS,
+    }
+    page.go_to_step(steps[part]) if part in steps else page.show_minute_book()
+    settle()
+    assert page.get_exportable_list().title != meetings
+
+
+def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
+    page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
+) -> None:
+    """MEETINGS-16."""
+    page.editing.edit_item(None)
+    editor = page.item_editor
+    assert not editor.standard_text_button.isVisible()
+    QTest.keyClicks(editor.form.fields["title"].control, "Bilan financier")
+    editor.standard_text_button.click()
+    editor.submit()
+    settle()
+    item = app.meetings.detail(sample.meeting_id).agenda[-1]
+    assert item.subject is AgendaSubject.ACCOUNTS
+    assert item.details.startswith("L’assemblée générale approuve les comptes de l’exercice écoulé")
+
+
+def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> None:
+    page.editing.edit_item(None)
+    QTest.keyClicks(page.item_editor.form.fields["title"].control, "Questions diverses")
+    assert page.item_editor.form.value("ballot") is Ballot.NONE
+    page.item_editor.discard_and_close()
+
+
+def test_who_joins_a_club_is_a_member(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    """MEETINGS-21."""
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
+    page.show_committees()
+    settle()
+    page.committees.new_mandate()
+    editor, fields = page.committees.mandate_editor, page.committees.mandate_editor.form.fields
+    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Administrateur", False)
+    editor.body.set_value(club)
+    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Membre", True)
+    fields["person"].control.setText("abeille")
+    editor.submit()
+    settle()
+    assert [mandate.title for mandate in app.committees.mandates()] == ["Membre"]
+    page.committees.board.person_requested.emit(club)
+    assert (editor.body.value(), editor.function.currentText()) == (club, "Membre")
+
+
+def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_theme: Theme, qtbot: QtBot) -> None:
+    """MEETINGS-21: the page of the bodies scrolled into emptiness, like every wide column that wraps its words."""
+    content = Panel("window", margins=(0,))
+    lines = [label("Camille Marchand — Libellule Santé, depuis le 12 juin 2025", wrap=True) for _line in range(40)]
+    content.add(*lines, None)
+    column = ScrollColumn(content)
+    qtbot.addWidget(column)
+    column.resize(900, 300)
+    column.show()
+    QApplication.processEvents()
+    assert {widget.height() for widget in lines} == {lines[0].heightForWidth(content.width())}
+    assert lines[-1].geometry().bottom() == content.height() - 1
+
+
+def test_a_refusal_has_the_width_of_the_editor_of_an_item(
+    page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
+) -> None:
+    """MEETINGS-22: it was squeezed into 95 pixels."""
+    page.editing.edit_item(page.view.detail.agenda[0])
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    page.item_editor.submit()
+    settle()
+    widest = max(widget.width() for widget in page.item_editor.problems.findChildren(QLabel) if widget.isVisible())
+    assert widest > page.item_editor.width() * 2 // 3
+
+
+def test_adding_a_document_asks_for_its_file(
+    page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle, tmp_path: Path
+) -> None:
+    """MEETINGS-22; a file of the name of an expected document is that document."""
+    app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport d’activité"))
+    settle()
+    for name in ("rapport_d'activite.pdf", "Budget.pdf"):
+        (tmp_path / name).write_bytes(b"%PDF " + name.encode())
+        page.context.ask_open = lambda *_args, name=name: tmp_path / name
+        page.view.documents.add_requested.emit()
+        settle()
+    documents = app.meetings.detail(sample.meeting_id).documents
+    assert [(document.title, bool(document.digest)) for document in documents] == [
+        ("Rapport d’activité", True),
+        ("Budget", True),
+    ]
+
+
+@pytest.mark.parametrize("name", ["comptes.exe", "comptes.pdf.BAT", "comptes"])
+def test_an_attached_program_is_not_started(
+    page: MeetingsPage,
+    app: Application,
+    settle: Settle,
+    notice_texts: list[str],
+    monkeypatch: pytest.MonkeyPatch,
+    name: str,
+) -> None:
+    """MEETINGS-22."""
+    started: list[object] = []
+    monkeypatch.setattr(QDesktopServices, "openUrl", started.append)
+    app.meetings.save_document(SaveDocument(meeting_id=page.view.detail.id, title="C", content=b"MZ", file_name=name))
+    settle()
+    page.record_actions.files.open_document(page.view.detail.documents[0])
+    settle()
+    assert not started
+    assert "programme" in notice_texts[-1]

@@ -1,0 +1,63 @@
+"""The papers that are asked for from a meeting that was held: an extract, ballots."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
+    Settle,
+    app,
+    asked,
+    clock,
+    context,
+    meeting,
+    notice_texts,
+    page,
+    save_complete_minutes,
+    settle,
+)
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.signing_steps import dialog
+
+
+def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
+    page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
+) -> None:
+    save_complete_minutes(app, meeting)
+    settle()
+    detail = page.view.detail
+    assert detail is not None
+    page.record_actions.print_actions.open_extract_dialog(detail)
+    settle()
+    extract = dialog(ExtractDialog)
+    assert (extract.name.text(), extract.quality.text()) == ("Inès Carlier", "Secrétaire de séance")
+    assert not extract.submit_button.isEnabled()
+    extract.boxes[2].setChecked(True)
+    extract.boxes[4].setChecked(True)
+    assert extract.selected_numbers() == (2, 4)
+    settle()
+    assert_accessible(extract)
+    assert_no_cut_text(extract)
+    extract.submit()
+    settle()
+    preview = dialog(PrintPreview)
+    qtbot.waitUntil(lambda: preview.preview.page_count == 1)
+    preview.close()
+
+
+def test_a_meeting_without_election_says_so_instead_of_ballots(
+    page: MeetingsPage, settle: Settle, notice_texts: list[str]
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    page.record_actions.print_actions.print_election_ballots(detail)
+    settle()
+    assert [text.replace("\u00a0", " ") for text in notice_texts] == [
+        "Aucune élection n’est préparée : dans l’ordre du jour, ouvrez « … » sur sa ligne, "
+        "puis « Élection et candidats »."
+    ]

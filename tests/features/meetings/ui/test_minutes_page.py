@@ -1,0 +1,406 @@
+"""The minutes as a living document, by the hands of who writes them."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from datetime import date, time
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData
+from PySide6.QtGui import QInputMethodEvent
+from PySide6.QtWidgets import QApplication
+
+from secretariat.application import Application
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.db.store import Store
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
+from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
+from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    get_standard_resolution_text,
+)
+from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
+from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.ui.context import UiContext
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.decisions import board
+from tests.helpers.services.minutes_generation import flat
+from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
+    CONVENED,
+    Settle,
+    app,
+    asked,
+    clock,
+    context,
+    meeting,
+    notice_texts,
+    page,
+    save_complete_minutes,
+    settle,
+)
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.minutes_editor_steps import (
+    click_below,
+    editor_text,
+    name_officers,
+    scroll_to_text,
+    submit_fact_dialog,
+    write_below,
+)
+from tests.helpers.ui.signing_steps import dialog, sign_minutes, visible_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.workstations import other_workstation
+
+HUGO = "Hugo Delmas quitte"
+
+
+@pytest.fixture
+def view(page: MeetingsPage, settle: Settle) -> MinutesView:
+    page.go_to_step("minutes")
+    page.activateWindow()
+    settle()
+    return page.minutes
+
+
+def typed(app: Application, meeting: int) -> list[str]:
+    return [
+        flat(paragraph) for paragraph in split_paragraphs(strip_fact_references(app.meetings.minutes(meeting).body))
+    ]
+
+
+def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_the_pause(
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    """MEETINGS-12: no empty page, no link to find, and opening them records nothing."""
+    assert "La séance est présidée par Mme Alix Renard." in editor_text(view)
+    assert page.list.isHidden()
+    assert app.meetings.detail(meeting).minutes_state is MinutesState.NONE
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+    write_below(view, hands, HUGO, "Il s’excuse.")
+    assert "au vote. Il s’excuse. [15 h 30] ### Deuxième" in flat(app.minutes.rendered_minutes(meeting))
+    assert view.outline.saved.whole_text().startswith("Enregistré à ")
+    hands.press("Return")
+    hands.type("- un")
+    hands.press("Return", "Ctrl+G")
+    hands.type("deux")
+    hands.press("Esc")
+    assert typed(app, meeting) == ["Il s’excuse.", "- un", "- **deux**"]
+    assert page.list.isVisible()
+
+
+def test_no_key_paste_or_selection_changes_a_fact(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    before, text = editor_text(view), view.text
+    scroll_to_text(view, HUGO)
+    hands.press("Backspace", "Delete", "Ctrl+Backspace", "Ctrl+G", "Home", "Backspace", "Shift+End", "Ctrl+X", "Delete")
+    assert editor_text(view) == before
+    accent, pasted = QInputMethodEvent(), QMimeData()
+    accent.setCommitString("ê")
+    pasted.setHtml("<b>collé</b>")
+    QApplication.sendEvent(text, accent)
+    hands.press("Delete", "Home", "Backspace")
+    scroll_to_text(view, "Envoyer le barème")  # in a table
+    text.insertFromMimeData(pasted)
+    scroll_to_text(view, "Résolution 1")
+    hands.type("{{vote 1}} *a*")
+    hands.wait(600)
+    assert typed(app, meeting) == [r"\{{vote 1}} \*a\*", "ê", "**collé**"]
+    hands.press("Ctrl+A", "Delete")
+    hands.wait(600)
+    assert (editor_text(view), typed(app, meeting)) == (before, [])
+    assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
+    hands.press("Ctrl+Z")
+    hands.wait(600)
+    assert len(typed(app, meeting)) == 3
+
+
+def test_three_letters_name_who_spoke_those_present_first(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    suggestions = view.actions_.suggestions.list
+    click_below(view, hands, HUGO)
+    hands.type("del")
+    assert [(suggestion.text, suggestion.detail) for suggestion in suggestions.suggestions] == [
+        ("Hugo Delmas", "pas là à cette heure")
+    ]
+    hands.press("Esc")
+    assert view.isVisible()
+    hands.type(" gue")
+    assert suggestions.suggestions[0].detail == "en salle"
+    hands.press("Return")
+    hands.type(" et tan")
+    hands.press("Return")
+    hands.type(", puis tan")
+    hands.press("Return")
+    hands.wait(600)
+    assert typed(app, meeting) == ["del **Mme Guérin** et **Zoé Tanguy** (expert-comptable), puis **Zoé Tanguy**"]
+
+
+def test_a_word_typed_right_after_a_speaker_gets_its_space(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    click_below(view, hands, HUGO)
+    hands.type("gue")
+    hands.press("Return")
+    hands.type("approuve.")
+    hands.wait(600)
+    assert typed(app, meeting) == ["**Mme Guérin** approuve."]
+
+
+def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
+    view: MinutesView,
+    app: Application,
+    meeting: int,
+    hands: SimulatedUser,
+    settle: Settle,
+    context: UiContext,
+    tmp_path: Path,
+) -> None:
+    write_below(view, hands, HUGO, "Avant.")
+    hands.press("Return")
+    hands.type("Après, et/ou 1/2.")
+    scroll_to_text(view, "Avant.")
+    hands.type(" /s")
+    asking = dialog(FactDialog)
+    assert asking.form.value("from_at") == time(15, 20)
+    assert_accessible(asking)
+    assert_no_cut_text(asking)
+    assert "15 h 30" in flat(
+        visible_text(submit_fact_dialog(settle, to_at=time(15, 40)).error_strip)
+    )  # a vote was held meanwhile
+    submit_fact_dialog(settle, to_at=time(15, 25))
+    file = tmp_path / "Plan_de_salle.pdf"
+    file.write_bytes(b"%PDF")
+    context.ask_open = lambda *_given: file
+    scroll_to_text(view, "Après")
+    hands.type(" /a")
+    scroll_to_text(view, "Après")
+    hands.type(" /t")
+    hands.press("Down", "Return")
+    hands.type(" /o")
+    submit_fact_dialog(settle, name="Yann Morvan")
+    text = flat(app.minutes.rendered_minutes(meeting))
+    assert (
+        "Avant. [15 h 20] La séance, suspendue à 15 h 20, reprend à 15 h 25. Après, et/ou 1/2. Aucune question n’est"
+        " posée. Annexe 1 : Plan de salle. [15 h 30]" in text
+    )
+    assert "Yann Morvan" in editor_text(view)
+    assert view.outline.sections[-1].title == "Annexes"
+
+
+def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    write_below(view, hands, HUGO, "On discute.")
+    scroll_to_text(view, HUGO)
+    bar = view.actions_.suggestions
+    assert bar.correct.text() == "Corriger dans la séance"
+    hands.click(bar.correct)
+    submit_fact_dialog(settle, at=time(15, 35))
+    text = editor_text(view)
+    assert text.index("On discute.") < text.index("Résolution 2") < text.index("quitte la séance à 15 h 35")
+    second = app.voting.resolutions(meeting)[1]
+    assert flat(view.text.page.painted[f"vote {second.id}"].layout.foot or "").startswith("17 présents")
+    scroll_to_text(view, "Résolution 2")
+    view.actions_.correct_current_fact()
+    hands.press("Down", "Return")
+    submit_fact_dialog(settle, text="Budget : adopté sous réserve.", amended_by="guérin")
+    assert "Présenté Budget : adopté. Voté Budget : adopté sous réserve." in editor_text(view)
+    assert flat(view.text.page.painted[f"vote {second.id}"].layout.head).endswith("proposition de Mme Guérin")
+    click_below(view, hands, "Résolution 2")
+    hands.type("/v")
+    submit_fact_dialog(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
+    assert "Le conseil remercie. 15 pour · 2 contre · 0 abstention M. Hugo" in editor_text(view)
+
+
+def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    """MEETINGS-10, MEETINGS-19"""
+    with app.store.write("No text") as unit:
+        unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
+    settle()
+    assert view.missing.title.text() == "Il manque 4 choses"
+    assert view.outline.numbers["opening"] == (1, 2, 3)
+    write_below(view, hands, HUGO, "Je m’arrête")
+    hands.press("F4", "Space")
+    assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
+    submit_fact_dialog(settle, way="email")
+    assert "convoquée le 1er juin 2027, par courriel." in editor_text(view)
+    hands.press("F4")
+    hands.type("Ordre du jour : le budget.")
+    hands.wait(600)
+    hands.press("F4", "Space")
+    assert "prénom" in submit_fact_dialog(settle, secretary="personne").form.fields["secretary"].message
+    submit_fact_dialog(settle, secretary="carlier")
+    scroll_to_text(view, "Je m’arrête")
+    hands.press("F4", "Space")
+    submit_fact_dialog(settle, text="Le conseil adopte.")
+    assert (view.missing.title.text(), app.minutes.missing_content(meeting)) == ("Il ne manque rien", ())
+    view.window().activateWindow()
+    hands.press("Alt+Left")
+    hands.type(" ici.")
+    assert "Je m’arrête ici." in editor_text(view)
+    assert "Mme Inès Carlier assure le secrétariat" in editor_text(view)
+
+
+def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_there(
+    page: MeetingsPage, app: Application, hands: SimulatedUser, settle: Settle
+) -> None:
+    """MEETINGS-12"""
+    past = board(app, date(2027, 5, 11))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=past, title="Budget", subject=AgendaSubject.BUDGET))
+    app.voting.create_resolutions_from_agenda(past)
+    app.meetings.end_meeting(past, MeetingState.CLOSED)
+    settle()
+    page.show_record(past)
+    settle()
+    page.go_to_step("minutes")
+    page.activateWindow()
+    settle()
+    view, guide = page.minutes, page.minutes.guide
+    assert "Aucune séance enregistrée." in visible_text(view)
+    hands.click(view.begin)
+    assert [section.title for section in view.outline.sections] == [
+        "Ouverture, présences",
+        "Budget",
+        "Clôture et signatures",
+    ]
+    guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.suggestion))
+    assert view.missing.first_button is not None
+    assert view.missing.first_button.text() == "Reprendre ce texte"
+    hands.press("Space")
+    assert app.voting.resolutions(past)[0].text == get_standard_resolution_text(
+        AgendaSubject.BUDGET, app.meetings.detail(past).kind
+    )
+    guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.reason[0] == "who attended"))
+    hands.press("Space")
+    assert page.attendance.isVisible()
+    assert guide.bar is not None
+    assert guide.back.isVisible()
+
+
+def test_two_seats_write_at_once_and_only_the_same_paragraph_asks(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    """MEETINGS-03"""
+
+    def colleague_writes(old: str, new: str) -> None:
+        with other_workstation(app) as other:
+            kept = other.meetings.minutes(meeting).body
+            other.minutes.save_text(meeting, kept, kept.replace(old, new))
+
+    write_below(view, hands, HUGO, "Un.")
+    hands.press("Return")
+    hands.type("Deux ")
+    colleague_writes("Un.", "Zéro.\n\nUn, dit Paul.")
+    hands.wait(600)
+    hands.type("voix")
+    hands.press("Return")
+    hands.wait(600)
+    colleague_writes("Zéro.", "Rien.")
+    app.store.poll()
+    settle()
+    hands.type("Trois")
+    hands.wait(600)
+    assert typed(app, meeting) == ["Rien.", "Un, dit Paul.", "Deux voix", "Trois"]
+    assert view.conflict_strip.isHidden()
+    for button, stays in ((view.keep_mine, "Trois ici"), (view.take_theirs, "Trois là ici")):
+        colleague_writes("Trois", "Trois là")
+        hands.type(" ici")
+        hands.wait(600)
+        assert len(typed(app, meeting)) == 5
+        assert_no_cut_text(view.conflict_strip)
+        hands.click(button)
+        assert (typed(app, meeting)[3:], view.conflict_strip.isHidden()) == ([stays], True)
+
+
+def test_what_the_file_does_not_take_stays_on_this_computer_until_it_does(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, context: UiContext
+) -> None:
+    def cut(*_given: object, **_values: object) -> None:
+        raise InfrastructureError(N_("Close"))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Store, "write", cut)
+        write_below(view, hands, HUGO, "Un")
+    assert "Un" in (context.drafts.get(f"minutes:{meeting}") or {})["body"]
+    assert view.outline.saved.whole_text() == "Gardé sur ce poste seulement"
+    hands.type(" mot")
+    hands.wait(600)
+    assert (typed(app, meeting), context.drafts.names()) == (["Un mot"], ())
+
+
+def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
+    page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    save_complete_minutes(app, meeting)
+    old = generate_minutes(app, meeting).replace("## Clôture", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Clôture")
+    app.minutes.save_text(meeting, app.meetings.minutes(meeting).body, old)
+    page.go_to_step("minutes")
+    settle()
+    view = page.minutes
+    scroll_to_text(view, HUGO)
+    hands.type(" Bon.")
+    hands.wait(600)
+    assert app.meetings.minutes(meeting).body.replace(" Bon.", "") == old
+    hands.click(view.follow_button)
+    assert typed(app, meeting)[1:] == ["Un *mot* de plus.", "* a * b"]
+    assert view.detached_strip.isHidden()
+
+
+def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_taken_back(
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    """MEETINGS-03: one's own step is nobody else's change."""
+    name_officers(view, settle, "Alix Renard", "Inès Carlier")
+    write_below(view, hands, HUGO, f"{CONVENED} Un")
+    before = editor_text(view)
+    sign_minutes(page, settle)
+    assert "{{" not in app.meetings.minutes(meeting).body
+    assert (editor_text(view), view.text.isReadOnly(), view.missing.isVisible()) == (before, True, False)
+    app.undo()
+    settle()
+    scroll_to_text(view, "au vote.")
+    hands.press("Right", "End")
+    hands.type(" mot")
+    hands.wait(600)
+    assert typed(app, meeting) == [f"{CONVENED} Un mot"]
+    app.undo()
+    settle()
+    assert "Un mot" not in editor_text(view)
+
+
+def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
+    view: MinutesView, page: MeetingsPage, hands: SimulatedUser, settle: Settle
+) -> None:
+    page.resize(911, 440)
+    settle()
+    assert (view.outline.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
+    assert view.side_button.text() == "Il manque 3 choses"
+    hands.click(view.outline_button)
+    hands.press("End", "Return")
+    assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)
+    assert view.text.textCursor().block().text() == "Clôture"
+    hands.press("F4")
+    assert view.missing.isVisible()
+    assert_no_cut_text(view, allow_elided=True)
+    hands.press("Esc")
+    assert (view.isVisible(), view.missing.isVisible()) == (True, False)
+
+
+def test_a_stroke_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, hands: SimulatedUser) -> None:
+    scroll_to_text(view, "Résolution 2")
+    hands.type("/")
+    assert view.text.findChild(MinutesSuggestionList).isVisible()
+    hands.press("Esc")
+    hands.wait(600)

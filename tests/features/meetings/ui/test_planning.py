@@ -1,0 +1,289 @@
+"""Preparing meetings in the window: planning, offers, second convocation, alarms of the first page."""
+
+# ruff: noqa: F811 (fixtures of the other tests of this page)
+
+from __future__ import annotations
+
+from datetime import date, datetime, time, timedelta
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel, QMenu
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import DecisionsRoute
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import (
+    MajorityBase,
+    MeetingKind,
+    MembershipYearKind,
+    compute_membership_period,
+)
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.dashboard.todos import DashboardContext, MemberFigures, Urgency
+from secretariat.features.dashboard.todos.todo_list import build_todo_list
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+from tests.helpers.services.meetings_sample import MeetingSample
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.meetings import Settle, app, context, notice_texts, page, sample, settle  # noqa: F401  (fixtures)
+
+TODAY = date(2027, 6, 1)
+
+
+def planning_text(page: MeetingsPage) -> str:
+    texts = " ".join(label.text() for label in page.view.planning.findChildren(QLabel) if label.isVisibleTo(page))
+    return texts.replace("\u00a0", " ")
+
+
+def facts(app: Application) -> DashboardContext:
+    now = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
+    return DashboardContext(
+        now=now,
+        period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
+        members=MemberFigures(count=9),
+        recipient_counts={},
+        plans=app.planning.plans(),
+        late_decisions=app.decisions.overdue_decisions(TODAY),
+    )
+
+
+def board(app: Application, on: date, state: MeetingState | None = None) -> int:
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=on, starts=time(12)))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Projets"))
+    if state is not None:
+        app.meetings.convene(meeting)
+        app.meetings.end_meeting(meeting, state)
+    return meeting
+
+
+def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    shown = planning_text(page)
+    assert "Dernier jour d’envoi" in shown
+    assert "15 jours francs avant le 17 juin 2027" in shown
+    assert "Retour des pouvoirs" in shown
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+
+
+def test_being_late_is_said_with_the_notice_and_the_article(
+    page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
+) -> None:
+    assert isinstance(app.clock, FixedClock)
+    app.clock.instant += timedelta(days=2)
+    page.load()
+    settle()
+    assert "Trop tard : le préavis serait de 13 jours, les statuts en demandent 15." in planning_text(page)
+
+
+def test_what_the_last_meeting_left_is_put_on_the_agenda_from_the_page(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    board(app, date(2027, 5, 4), MeetingState.CLOSED)
+    meeting = board(app, date(2027, 6, 29))
+    settle()
+    page.show_record(meeting)
+    settle()
+    assert page.view.agenda.suggestions_button.text() == "1\u00a0point à reprendre des réunions précédentes"
+    menu = page.view.agenda.build_suggestions_menu()
+    menu.actions()[0].trigger()
+    settle()
+    assert app.meetings.detail(meeting).agenda[0].title.startswith("Approbation du procès-verbal")
+    assert not page.view.agenda.suggestions_button.isVisibleTo(page)
+
+
+def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    assert isinstance(app.clock, FixedClock)
+    meeting = page.view.detail
+    assert meeting is not None
+    app.meetings.convene(meeting.id)
+    app.clock.instant += timedelta(days=16)
+    app.meetings.end_meeting(meeting.id, MeetingState.QUORUM_FAILED)
+    settle()
+    assert page.view.main.text() == "Convoquer une seconde réunion"
+    page.view.main.click()
+    settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, SecondMeetingDialog) and w.isVisible())
+    assert_accessible(dialog)
+    assert dialog.form.value("held_on") == date(2027, 7, 3)
+    dialog.form.set_values({"held_on": None})
+    dialog.call.click()
+    assert dialog.form.invalid_keys() == ("held_on",)
+    dialog.form.set_values({"held_on": date(2027, 7, 1)})
+    dialog.call.click()
+    settle()
+    assert "à partir du samedi 3 juillet 2027" in dialog.error_strip.text.text()
+    dialog.form.set_values({"held_on": date(2027, 7, 5)})
+    dialog.call.click()
+    settle()
+    assert page.view.detail is not None
+    assert (page.view.detail.rank, page.view.detail.first_meeting_id) == (2, meeting.id)
+
+
+def test_the_planning_goes_to_a_calendar(
+    page: MeetingsPage, settle: Settle, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    target = tmp_path / "ag.ics"
+    monkeypatch.setattr(page.context, "ask_save", lambda *_arguments, **_more: target)
+    page.view.planning.calendar_requested.emit()
+    settle()
+    assert b"BEGIN:VEVENT" in target.read_bytes()
+
+
+def test_the_first_page_shows_what_is_late_first(app: Application, sample: MeetingSample) -> None:
+    held = board(app, date(2027, 5, 4), MeetingState.CLOSED)
+    app.decisions.save_decision(SaveDecision(meeting_id=held, text="Renvoyer la charte", due_on=date(2027, 5, 20)))
+    app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Comptes"))
+    lines = build_todo_list(facts(app))
+    assert (lines[0].key, lines[0].route) == ("decisions", DecisionsRoute(only_late=True))
+    assert lines[0].is_late
+    documents = next(line for line in lines if line.key.startswith("documents"))
+    assert (documents.urgency, documents.when) == (Urgency.TODAY, "aujourd’hui")
+
+
+def test_a_day_far_away_raises_no_alarm(app: Application, sample: MeetingSample) -> None:
+    assert not [line for line in build_todo_list(facts(app)) if line.key.startswith("proxies")]
+
+
+def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    item = next(agenda_item for agenda_item in detail.agenda if agenda_item.ballot is not Ballot.NONE)
+    page.record_actions.edit_resolution(item)
+    settle()
+    editor = page.record_actions.resolution_editor
+    assert editor.isVisible()
+    assert_accessible(page)
+    editor.form.set_values({"text": "L’assemblée approuve.", "fraction": "2/3", "base": MajorityBase.PRESENT})
+    editor.submit()
+    settle()
+    (resolution,) = app.voting.resolutions(detail.id)
+    assert (resolution.text, resolution.agenda_item_id) == ("L’assemblée approuve.", item.id)
+    assert (str(resolution.rule.fraction), resolution.rule.base) == ("2/3", MajorityBase.PRESENT)
+    assert not resolution.rule.is_strict
+    page.record_actions.edit_resolution(item)
+    settle()
+    assert editor.form.value("fraction") == "2/3"
+    editor.form.set_values({"text": "L’assemblée approuve les comptes."})
+    editor.submit()
+    settle()
+    assert [resolution.text for resolution in app.voting.resolutions(detail.id)] == [
+        "L’assemblée approuve les comptes."
+    ]
+
+
+def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=detail.id, title="Élection d’administrateurs"))
+    settle()
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    assert "Sièges et candidats à saisir" in rules_text
+    assert "sans son texte" in rules_text or "sans leur texte" in rules_text
+    assert "Ordre du jour complet" not in rules_text
+    items = page.view.agenda.items
+    line = items.visualRect(items.model().index(items.count() - 1, 0))
+    QTest.mouseClick(items.viewport(), Qt.MouseButton.LeftButton, pos=line.center() + QPoint(line.width() // 2 - 20, 0))
+    menu = QApplication.activePopupWidget()
+    assert isinstance(menu, QMenu)
+    assert "Élection et candidats…" in [action.text() for action in menu.actions()]
+    menu.close()
+
+
+def test_candidates_of_an_election_are_entered_from_the_agenda(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
+    settle()
+    page.record_actions.edit_election(detail.agenda[0])
+    settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    assert_accessible(dialog)
+    dialog.form.set_values({"seats": ""})
+    dialog.save()
+    assert dialog.form.invalid_keys() == ("seats",)
+    dialog.form.set_values({"seats": "3"})
+    for name in ("Claire Aubert", "Quelqu’un d’autre"):
+        dialog.person.setText(name)
+        dialog.add_candidate()
+        settle()
+    dialog.person.setText("a")  # several members
+    dialog.person.returnPressed.emit()
+    settle()
+    assert "Plusieurs personnes" in dialog.error_strip.text.text()
+    dialog.person.clear()
+    (election,) = app.voting.elections(detail.id)
+    assert (election.seats, election.agenda_item_id) == (3, detail.agenda[0].id)
+    assert sorted(candidate.name for candidate in election.candidates) == ["Claire Aubert", "Quelqu’un d’autre"]
+    assert dialog.count.text().replace("\u00a0", " ") == "2 candidats"
+    dialog.form.set_values({"seats": "4"})
+    dialog.person.setText("Typed and not added")  # « Enregistrer » is meant for it too
+    dialog.save()
+    settle()
+    (election,) = app.voting.elections(detail.id)
+    assert (election.seats, len(election.candidates)) == (4, 3)
+    assert not any(isinstance(w, ElectionSetupDialog) and w.isVisible() for w in QApplication.topLevelWidgets())
+
+
+def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    page.record_actions.edit_election(detail.agenda[0])
+    settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    assert not dialog.delete_button.isVisible()
+    dialog.person.setText("Claire Aubert")
+    dialog.add_candidate()
+    settle()
+    assert dialog.delete_button.isVisible()
+    dialog.delete_button.click()
+    settle()
+    assert not app.voting.elections(detail.id)
+    assert app.meetings.detail(detail.id).agenda[0].id == detail.agenda[0].id
+
+
+def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_statutes_say_so(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    detail = page.view.detail
+    assert detail is not None
+    for name, value in (("standing_seniority_months", 300), ("barred_candidates_refused", True)):
+        app.association.set_statute(
+            SetStatute(
+                meeting_kind=detail.kind, name=name, value=value, article="art. 11", effective_on=date(2000, 1, 1)
+            )
+        )
+    app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
+    settle()
+    page.record_actions.edit_election(detail.agenda[0])
+    settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    for _twice in range(2):
+        dialog.person.setText("abeille")
+        dialog.add_candidate()
+        settle()
+    assert dialog.error_strip.isVisible()
+    shown = " ".join(label.text() for label in dialog.error_strip.findChildren(QLabel))
+    assert "ne peut pas se présenter" in shown
+    assert "300 mois sont requis (art. 11)" in shown
+    assert_no_cut_text(dialog, allow_elided=True)
+    (election,) = app.voting.elections(detail.id)
+    assert election.candidates == ()
+    dialog.reject()

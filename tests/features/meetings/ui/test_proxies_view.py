@@ -1,0 +1,309 @@
+"""The pouvoirs desk of an assembly, and the way from the meeting to its sitting, in the real page."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import LiveMeetingRoute, Route
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.signed_qr_codes import build_proxy_code
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.theme import Theme
+from tests.helpers.services.meetings_sample import MeetingSample, prepare
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.page_setup import Settle, make_settle, meetings_page, new_file, recording_context
+
+NOON = datetime(2027, 6, 10, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
+
+
+@pytest.fixture
+def clock() -> FixedClock:
+    return FixedClock(NOON)
+
+
+@pytest.fixture
+def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    yield from new_file(tmp_path, clock)
+
+
+@pytest.fixture
+def sample(app: Application) -> MeetingSample:
+    prepared = prepare(app)
+    for name, value in (("max_proxies", 1), ("blank_proxies", "shared")):
+        app.association.set_statute(
+            SetStatute(
+                meeting_kind=MeetingKind.ORDINARY,
+                name=name,
+                value=value,
+                article="art. 13",
+                effective_on=date(2020, 1, 1),
+            )
+        )
+    return prepared
+
+
+@pytest.fixture
+def went() -> list[Route]:
+    return []
+
+
+@pytest.fixture
+def settle(runner: JobRunner) -> Settle:
+    return make_settle(runner)
+
+
+@pytest.fixture
+def page(
+    app: Application, sample: MeetingSample, runner: JobRunner, app_theme: Theme, settle: Settle, went: list[Route]
+) -> Iterator[MeetingsPage]:
+    for context in recording_context(app, runner, app_theme, []):
+        context.go_to = went.append
+        yield from meetings_page(context, settle)
+
+
+@pytest.fixture
+def proxies_view(page: MeetingsPage, settle: Settle) -> ProxiesView:
+    page.go_to_step("proxies")
+    settle()
+    return page.proxies
+
+
+def type_proxy(proxies_view: ProxiesView, settle: Settle, giver: str, holder: str) -> None:
+    """Enter a proxy with the keyboard, accepting the default date."""
+    QTest.keyClicks(proxies_view.giver.field, giver)
+    QTest.keyClick(proxies_view.giver.field, Qt.Key.Key_Return)
+    QTest.keyClicks(proxies_view.holder.field, holder)
+    QTest.keyClick(proxies_view.holder.field, Qt.Key.Key_Return)
+    QTest.keyClick(proxies_view.dated, Qt.Key.Key_Return)
+    settle()
+
+
+def test_a_pouvoir_is_typed_by_three_letters_and_enter(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    type_proxy(proxies_view, settle, "abe", "tra")
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert (row.giver, row.holder, row.standing) == ("Abeille Data", "Tramontane", ProxyStatus.EXPECTED)
+    assert row.dated_on == NOON.date()
+    assert proxies_view.giver.field.text() == ""
+    assert "Abeille Data" in proxies_view.status_strip.text.text()
+    (line,) = proxies_view.model.shown_rows()
+    assert line.id == row.id
+    assert_accessible(proxies_view)
+    assert_no_cut_text(proxies_view, allow_elided=True)
+
+
+def test_the_code_of_the_form_names_the_giver(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    number = next(
+        elector.number
+        for elector in app.live_meeting.detail(sample.meeting_id).electors
+        if elector.name == "Tramontane"
+    )
+    key = app.association.detail().card_key
+    type_proxy(proxies_view, settle, build_proxy_code(key, "2027-AGO-01", number), "abe")
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert (row.giver, row.holder) == ("Tramontane", "Abeille Data")
+
+
+@pytest.mark.parametrize(
+    ("reference", "is_forged", "expected"),
+    [("2026-AGO-01", False, "une autre réunion (2026-AGO-01)"), ("2027-AGO-01", True, "n’a pas été établi")],
+)
+def test_the_pouvoir_of_another_meeting_and_a_forged_one_are_refused_with_the_reason(
+    proxies_view: ProxiesView,
+    settle: Settle,
+    app: Application,
+    sample: MeetingSample,
+    reference: str,
+    is_forged: bool,
+    expected: str,
+) -> None:
+    """EVENTS-04"""
+    number = next(
+        elector.number
+        for elector in app.live_meeting.detail(sample.meeting_id).electors
+        if elector.name == "Tramontane"
+    )
+    key = "forged" if is_forged else app.association.detail().card_key
+    QTest.keyClicks(proxies_view.giver.field, build_proxy_code(key, reference, number))
+    QTest.keyClick(proxies_view.giver.field, Qt.Key.Key_Return)
+    settle()
+    assert expected in proxies_view.status_strip.text.text()
+    QTest.keyClick(proxies_view.dated, Qt.Key.Key_Return)
+    settle()
+    assert not app.proxies.detail(sample.meeting_id).rows
+
+
+def test_an_empty_holder_is_a_blank_one(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    type_proxy(proxies_view, settle, "abe", "")
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert row.standing is ProxyStatus.IN_POT
+    assert not proxies_view.share.isEnabled()
+    proxies_view.chips.choose("open")
+    assert len(proxies_view.model.shown_rows()) == 1
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Tramontane"]))
+    settle()
+    assert proxies_view.share.isEnabled()
+    proxies_view.share.click()
+    settle()
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert (row.holder, row.standing) == ("Tramontane", ProxyStatus.COUNTS)
+
+
+def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_demand(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    type_proxy(proxies_view, settle, "amie", "abe")
+    assert "n’a pas de voix" in proxies_view.status_strip.text.text() or "voix" in proxies_view.status_strip.text.text()
+    assert proxies_view.anyway.isVisible()
+    assert not app.proxies.detail(sample.meeting_id).rows
+    QTest.keyClick(proxies_view.anyway, Qt.Key.Key_Space)
+    settle()
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert row.standing is ProxyStatus.GIVER_REFUSED
+    assert_no_cut_text(proxies_view, allow_elided=True)
+
+
+def test_the_form_after_a_refused_one_does_not_take_its_holder(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    type_proxy(proxies_view, settle, "amie", "abe")
+    proxies_view.giver.field.selectAll()
+    type_proxy(proxies_view, settle, "per", "")
+    assert [row.holder for row in app.proxies.detail(sample.meeting_id).rows] == [""]
+    type_proxy(proxies_view, settle, "abe", "tra")
+    assert "Tramontane" in proxies_view.status_strip.text.text()
+
+
+def test_one_over_the_limit_is_given_to_another_and_withdrawn(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    type_proxy(proxies_view, settle, "abe", "tra")
+    type_proxy(proxies_view, settle, "per", "tra")
+    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.giver == "Société Perdue")
+    assert over.standing is ProxyStatus.TO_REASSIGN
+    proxies_view.table.select_id(over.id)
+    settle()
+    QTest.keyClicks(proxies_view.target.field, "doy")
+    QTest.keyClick(proxies_view.target.field, Qt.Key.Key_Return)
+    settle()
+    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == over.id)
+    assert (over.holder, over.standing) == ("Doyenne", ProxyStatus.EXPECTED)
+    proxies_view.table.select_id(over.id)
+    proxies_view.withdraw.click()
+    settle()
+    over = next(row for row in app.proxies.detail(sample.meeting_id).rows if row.id == over.id)
+    assert over.standing is ProxyStatus.WITHDRAWN
+
+
+def test_nobody_gives_a_pouvoir_to_oneself(proxies_view: ProxiesView, settle: Settle) -> None:
+    type_proxy(proxies_view, settle, "abe", "abe")
+    assert "soi-même" in proxies_view.status_strip.text.text()
+
+
+def test_a_holder_who_is_not_understood_is_no_blank(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    """The pouvoir would go to somebody else: it is refused at the field, and what was typed stays."""
+    for typed in ("abeille filsargile tech", "a"):  # nobody, then several
+        proxies_view.giver.clear()
+        proxies_view.holder.clear()
+        QTest.keyClicks(proxies_view.giver.field, "tra")
+        QTest.keyClick(proxies_view.giver.field, Qt.Key.Key_Return)
+        QTest.keyClicks(proxies_view.holder.field, typed)
+        proxies_view.record.click()
+        settle()
+        assert app.proxies.detail(sample.meeting_id).rows == ()
+        assert proxies_view.holder.message_label.isVisibleTo(proxies_view)
+        assert "liste" in proxies_view.holder.message_label.text()
+        assert proxies_view.holder.field.text() == typed
+
+
+def test_the_only_holder_whom_a_text_means_needs_no_enter(
+    proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
+) -> None:
+    QTest.keyClicks(proxies_view.giver.field, "abe")
+    QTest.keyClick(proxies_view.giver.field, Qt.Key.Key_Return)
+    QTest.keyClicks(proxies_view.holder.field, "tramon")
+    proxies_view.record.click()
+    settle()
+    (row,) = app.proxies.detail(sample.meeting_id).rows
+    assert row.holder == "Tramontane"
+
+
+def test_the_rail_leads_to_the_pouvoirs_and_on_the_day_to_the_sitting(
+    page: MeetingsPage, settle: Settle, sample: MeetingSample, clock: FixedClock, went: list[Route]
+) -> None:
+    assert [step.name for step in page.view.rail._steps] == [
+        "Préparer",
+        "Convoquer",
+        "Pouvoirs",
+        "Émarger",
+        "Voter",
+        "PV",
+    ]
+    page.go_to_step("attend")
+    assert page.right.currentWidget() is page.attendance
+    clock.instant = datetime(2027, 6, 17, 18, 0, tzinfo=ZoneInfo("Europe/Paris"))
+    page.show_meeting()
+    page.refresh()
+    settle()
+    assert page.view.main.text() == "Ouvrir la séance"
+    page.view.main.click()
+    assert went == [LiveMeetingRoute(sample.meeting_id)]
+    page.go_to_step("vote")
+    assert went[1:] == [LiveMeetingRoute(sample.meeting_id)]
+
+
+def test_an_open_sitting_is_resumed_from_the_meeting(
+    page: MeetingsPage, settle: Settle, sample: MeetingSample, app: Application, clock: FixedClock
+) -> None:
+    clock.instant = datetime(2027, 6, 17, 18, 40, tzinfo=ZoneInfo("Europe/Paris"))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sample.meeting_id, chaired_by="Hélène Fournier"))
+    settle()
+    assert page.view.main.text() == "Reprendre la séance"
+
+
+@pytest.mark.parametrize("size", [(900, 452), (1920, 980)])
+def test_no_word_of_the_desk_is_cut(
+    page: MeetingsPage, proxies_view: ProxiesView, settle: Settle, size: tuple[int, int]
+) -> None:
+    page.resize(*size)
+    type_proxy(proxies_view, settle, "abe", "tra")
+    type_proxy(proxies_view, settle, "amie", "tra")
+    assert page.width() == size[0]
+    assert_no_cut_text(page, allow_elided=True)
+
+
+def test_on_a_small_window_nothing_is_squeezed_and_names_come_first(proxies_view: ProxiesView, settle: Settle) -> None:
+    proxies_view.window().setFixedSize(911, 430)
+    type_proxy(proxies_view, settle, "abe", "tra")
+    assert proxies_view.giver.height() >= proxies_view.giver.field.height()
+    assert proxies_view.status_strip.height() >= proxies_view.status_strip.heightForWidth(
+        proxies_view.status_strip.width()
+    )
+    assert min(map(proxies_view.table.columnWidth, (0, 1))) >= 140
+    assert proxies_view.table.horizontalScrollBar().maximum() == 0
+
+
+def test_one_pouvoir_in_a_hand_is_no_cause_for_a_warning(proxies_view: ProxiesView, settle: Settle) -> None:
+    type_proxy(proxies_view, settle, "abe", "tra")
+    assert "entre les mains" not in proxies_view.warnings_strip.detail.text()

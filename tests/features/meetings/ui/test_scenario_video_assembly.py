@@ -1,0 +1,143 @@
+"""A young association holds its first assembly entirely by video, and elects nine people together."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from secretariat.features.association.commands import CreateAssociation
+from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
+from tests.helpers.ui.minutes_editor_steps import write_below
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.voting_steps import count_keys, read_result_strip
+
+MEMBERS = (
+    "Madame Léa Roux",
+    "Monsieur Hugo Perrin",
+    "Madame Inès Garnier",
+    "Monsieur Noé Blanchard",
+    "Madame Zoé Marchal",
+    "Monsieur Élie Tessier",
+    "Madame Maud Colin",
+    "Monsieur Yanis Ferrand",
+    "Madame Alice Vidal",
+    "Monsieur Paul Joubert",
+    "Madame Nina Sabatier",
+    "Monsieur Tom Delorme",
+    "Madame Eva Lacombe",
+    "Monsieur Sami Khelif",
+    "Madame Rose Aubry",
+    "Monsieur Luc Weber",
+    "Madame Anna Quentin",
+)
+STATUTES = """
+convener | 9 | le bureau
+notice | 9 | 15 jours
+quorum | 10 | la moitié au moins ; membres ; présents ou représentés
+remote | 10 | comptent comme présents
+holder | 11 | un autre membre
+cap | 11 | 1 pouvoir
+majority | 12 | la majorité simple
+board | 13 | Le conseil compte ; 3 membres au moins ; 9 au plus ; pour 2 ans
+"""
+CONVOCATION = (
+    "qui se tiendra le samedi 20 mars 2027 à 10 h, à distance par visioconférence (lien ci-après).",
+    "Quorum. La moitié des membres inscrits, présents ou représentés (art. 10 des statuts), soit 9 sur 17.",
+    "Majorité. Plus de voix pour que de voix contre (art. 12 des statuts).",
+    "Un pouvoir au plus par membre (art. 11).",
+    "https://visio.example.org/ag",
+)
+MINUTES = (
+    "L’an deux mille vingt-sept, le vingt mars, à dix heures cinq, les membres de l’association Les Cahiers ouverts,"
+    " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire, sur première"
+    " convocation du bureau adressée le 1er mars 2027 par courriel.",
+    "La réunion se tient à distance, par visioconférence.",
+    "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
+    "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
+    "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
+    "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
+    "Le quorum est fixé à la moitié au moins des membres (art. 10)."
+    " On compte 13 présents ou représentés sur 17, pour 9 requis"
+    " (11 à distance, 2 représentés).",
+    "Trois cours sont en ligne.",
+    "Première résolution : Rapport moral Le rapport moral est approuvé. Vote exprimé à distance ; majorité requise :"
+    " plus de voix pour que de voix contre (art. 12). 13 voix peuvent s’exprimer, détenues par 11 membres présents.",
+    "Cette résolution, mise aux voix, est adoptée par 10 voix pour, une contre et 2 abstentions.",
+    "M. Tom Delorme rejoint la séance à distance à 10 h 31.",
+    "Conseil d’administration : les candidats sont soumis ensemble à un seul vote.",
+    "Candidats : Mme Léa Roux, M. Hugo Perrin, Mme Inès Garnier, M. Noé Blanchard, Mme Zoé Marchal, M. Élie Tessier,"
+    " Mme Maud Colin, M. Yanis Ferrand et Mme Alice Vidal.",
+    "Le quorum demeure atteint : 14 présents ou représentés sur 17, pour 9 requis.",
+    "14 voix peuvent s’exprimer, détenues par 12 membres présents.",
+    "Les neuf candidats sont élus ensemble par 12 voix pour, une contre et une abstention.",
+    "Les mandats prennent fin le 20 mars 2029.",  # two years
+    "Plus rien n’étant à l’ordre du jour, la séance est levée à 11 h 10.",
+    "signé par la présidente de séance et le secrétaire.",
+)
+
+
+@pytest.fixture
+def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyDriver]:
+    named = CreateAssociation(name="Les Cahiers ouverts", street="4, rue des Lices", postcode="49100", city="Angers")
+    yield from open_assembly_driver(named, home, qtbot, hands)
+
+
+def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands: SimulatedUser) -> None:
+    office.admit(*MEMBERS)
+    office.enter_statutes(STATUTES)
+    office.make_meeting(is_usual=False, held_on="20/03/2027", starts="10h", video_link="https://visio.example.org/ag")
+    office.add_item("Rapport moral", details="Le rapport moral est approuvé.")
+    office.add_item("Élection du conseil")
+    assert find_missing_facts(office.convene(), *CONVOCATION) == []
+    office.advance_to(9, 0, date(2027, 3, 15))
+    office.enter_proxies({13: 1, 14: 2})
+
+    # Half of 17 is 8.5: it takes 9. Six on video and two pouvoirs make 8, the seventh makes 9.
+    office.advance_to(9, 55, date(2027, 3, 20))
+    office.go_to_sitting()
+    office.arrive(range(1, 7))
+    assert not office.live_meeting.opening.open.isEnabled()
+    office.arrive([7])
+    assert office.live_meeting.opening.open.isEnabled()
+    office.arrive(range(8, 12))
+    office.advance_to(10, 5)
+    office.open_sitting("Roux", "Perrin")
+    # 11 + 2 = 13 votes; 13 - 1 against - 2 abstentions = 10 for.
+    office.advance_to(10, 25)
+    office.vote("c1 a2 pr")
+    office.advance_to(10, 31)
+    office.arrive([12])
+    # Nobody had declared: the nine are named on the spot. 12 + 2 = 14 votes; 14 - 1 - 1 = 12 for.
+    office.advance_to(10, 50)
+    hands.wait(1000)
+    hands.press("Return")
+    names = [member.split()[-1] for member in MEMBERS[:9]]
+    office.enter_candidates(*names, seats="9", kind="Toute la liste d’un coup")
+    count_keys(hands, "c1 a1 pr")
+    assert read_result_strip(office.live_meeting)[0] == "Les 9 candidats sont élus"
+    hands.press("Return")
+    office.advance_to(11, 10)
+    hands.press("F9")
+    write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
+    office.advance_to(9, 0, date(2027, 3, 23))
+    office.sign(lacks="1 chose Profession, domicile et nationalité des élus")
+
+    # A year later the usual agenda begins with these minutes, and its vote approves them.
+    first = office.meeting
+    office.advance_to(9, 0, date(2028, 3, 1))
+    office.make_meeting(is_usual=True, held_on="18/03/2028", video_link="https://visio.example.org/ag")
+    assert "1. Approbation du procès-verbal de l’assemblée générale ordinaire du 20 mars 2027" in office.convene()
+    office.advance_to(18, 30, date(2028, 3, 18))
+    office.go_to_sitting()
+    office.arrive(range(1, 10))
+    office.open_sitting("Roux", "Perrin")
+    office.vote("pr")
+    hands.press("F9")
+    office.meeting = first
+    assert find_missing_facts(office.seal(), *MINUTES) == []
+    approval = office.app.minute_book.approval(first)
+    assert (approval.signed_on, approval.approved_on) == (date(2027, 3, 23), date(2028, 3, 18))

@@ -1,0 +1,140 @@
+"""A state recorded ahead takes effect on its day; a person who died is said so, and asked for nothing more."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date, datetime
+from decimal import Decimal
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.date_parsing_and_holidays import InvalidDateError
+from secretariat.features.dues.commands import CallDues, SaveScale
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
+from secretariat.features.members.rules import PartyKind, State, list_next_states
+from secretariat.features.members.rules.errors import WrongStateError
+
+pytestmark = pytest.mark.both_databases
+
+TODAY, LAST_DAY = date(2027, 6, 1), date(2027, 12, 31)
+
+
+@pytest.fixture
+def member(app: Application) -> int:
+    category = app.members.save_category(SaveCategory(name="Membre"))
+    person = AddMember(
+        kind=PartyKind.PERSON, first_name="Awa", last_name="Roy", category_id=category, joined_on=date(2020, 1, 1)
+    )
+    return app.members.add_member(person)
+
+
+def state_of(app: Application, member: int) -> State:
+    return next(row.state for row in app.overview.rows() if row.id == member)
+
+
+def leave(app: Application, member: int, **changes: object) -> None:
+    values = {"party_id": member, "state": State.RESIGNED, "since": LAST_DAY} | changes
+    app.members.change_state(ChangeState(**values))  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize(
+    "record",
+    [
+        leave,
+        lambda app, member: app.members.bulk_change(
+            BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
+        ),
+    ],
+)
+def test_a_resignation_for_the_end_of_the_year_takes_effect_on_its_day(
+    app: Application, member: int, clock: FixedClock, record: Callable[[Application, int], object]
+) -> None:
+    """MEMBERS-03"""
+    record(app, member)
+    membership = app.members.member(member).membership
+    assert membership is not None
+    assert (membership.state, membership.left_on) == (State.ACTIVE, LAST_DAY)
+    assert membership.scheduled_state is not None
+    assert app.members.apply_scheduled_states() == 0
+    assert state_of(app, member) is State.ACTIVE
+    clock.instant = datetime(2028, 1, 3, 9, tzinfo=ZoneInfo("Europe/Paris"))
+    assert app.members.apply_scheduled_states() == 1
+    assert app.members.apply_scheduled_states() == 0
+    assert state_of(app, member) is State.RESIGNED
+    left = app.members.member(member).membership
+    assert left is not None
+    assert (left.state_since, left.left_on, left.scheduled_state) == (LAST_DAY, LAST_DAY, None)
+
+
+def test_what_is_to_come_is_replaced_taken_back_and_undone(app: Application, member: int) -> None:
+    leave(app, member)
+    leave(app, member, since=date(2027, 9, 30))
+    membership = app.members.member(member).membership
+    assert membership is not None
+    assert membership.left_on == date(2027, 9, 30)
+    assert [row.state for row in membership.states] == [State.RESIGNED, State.ACTIVE]
+    leave(app, member, state=State.ACTIVE)
+    kept = app.members.member(member).membership
+    assert kept is not None
+    assert (kept.state, kept.left_on, kept.scheduled_state) == (State.ACTIVE, None, None)
+    app.undo()
+    again = app.members.member(member).membership
+    assert again is not None
+    assert again.scheduled_state is not None
+    with pytest.raises(InvalidDateError, match="2072"):
+        leave(app, member, since=date(2072, 12, 31))
+
+
+def call(app: Application, year: int) -> int:
+    """Call 50 € from everybody for a year; how many dues."""
+    category = app.members.categories()[0].id
+    line = ScaleLineRow(category_id=category, amount=Decimal(50))
+    scale = app.dues.save_scale(SaveScale(name=str(year), effective_on=date(year, 1, 1), lines=(line,)))
+    return app.dues.call_dues(
+        CallDues(
+            year=year,
+            starts_on=date(year, 1, 1),
+            ends_on=date(year, 12, 31),
+            called_on=TODAY,
+            due_on=LAST_DAY,
+            scale_id=scale,
+        )
+    )
+
+
+def test_who_leaves_before_a_year_is_not_called_for_it(app: Application, member: int) -> None:
+    stays = app.members.add_member(AddMember(name="Cobalt", category_id=app.members.categories()[0].id))
+    leave(app, member)
+    call(app, 2028)
+    called = {row.party_id for row in app.dues.campaign_detail(2028).rows}
+    assert called == {stays}
+
+
+def test_what_a_deceased_member_owes_is_cancelled_when_asked(app: Application, member: int) -> None:
+    """MEMBERS-06"""
+    call(app, 2027)
+    leave(app, member, state=State.DECEASED, since=TODAY, cancels_dues=True)
+    row = next(row for row in app.overview.rows() if row.id == member)
+    assert (row.balance, row.status.value) == (Decimal(0), "deceased")
+    app.undo()
+    row = next(row for row in app.overview.rows() if row.id == member)
+    assert (row.balance, row.state) == (Decimal(50), State.ACTIVE)
+
+
+def test_a_death_is_not_recorded_ahead(app: Application, member: int) -> None:
+    with pytest.raises(WrongStateError, match="31/12/2027"):
+        leave(app, member, state=State.DECEASED)
+
+
+def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member: int) -> None:
+    """MEMBERS-06"""
+    assert State.DECEASED in list_next_states(PartyKind.PERSON, State.ACTIVE)
+    assert State.DISSOLVED not in list_next_states(PartyKind.PERSON, State.ACTIVE)
+    assert State.DECEASED not in list_next_states(PartyKind.ORGANISATION, State.ACTIVE)
+    leave(app, member, state=State.DISSOLVED, since=TODAY)
+    assert state_of(app, member) is State.DECEASED
+    assert next(row for row in app.overview.rows() if row.id == member).status.value == "deceased"

@@ -1,0 +1,76 @@
+"""Names written in one cell, told into their parts."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
+
+
+@pytest.mark.parametrize(
+    ("text", "parts"),
+    [
+        ("Claire AUBERT", ("", "Claire", "AUBERT", "")),
+        ("AUBERT Claire", ("", "Claire", "AUBERT", "")),
+        ("Claire Aubert", ("", "Claire", "Aubert", "")),
+        ("Aubert", ("", "", "Aubert", "")),
+        ("", ("", "", "", "")),
+        ("M. Paul Martin", ("M.", "Paul", "Martin", "")),
+        ("Mme Zoé Élie", ("Mme", "Zoé", "Élie", "")),
+        ("Monsieur MARTIN Paul", ("Monsieur", "Paul", "MARTIN", "")),
+        ("M. Martin", ("M.", "", "Martin", "")),
+        ("M. et Mme Martin", ("M. et Mme", "", "Martin", "")),
+        ("J.-P. Martin", ("", "J.-P.", "Martin", "")),
+        ("J.-P. MARTIN", ("", "J.-P.", "MARTIN", "")),
+        ("Marie DUPONT, gérante", ("", "Marie", "DUPONT", "gérante")),
+        ("Mme Dupont, Présidente", ("Mme", "", "Dupont", "Présidente")),
+        ("Dupont, gérante", ("", "", "Dupont", "gérante")),
+        ("Dupont, Marie", ("", "Marie", "Dupont", "")),
+        ("DE LA TOUR, Anne", ("", "Anne", "DE LA TOUR", "")),
+    ],
+)
+def test_the_parts_of_a_name_in_one_cell_are_told(text: str, parts: tuple[str, str, str, str]) -> None:
+    assert split_full_name(text) == parts
+
+
+@pytest.mark.parametrize(
+    ("text", "first", "last"),
+    [
+        ("Aubert Claire", "Claire", "Aubert"),
+        ("Aubert Marie Claire", "Marie Claire", "Aubert"),
+        ("Le Goff Anne", "Anne", "Le Goff"),
+        ("De La Tour Jean", "Jean", "De La Tour"),
+        ("Claire AUBERT", "Claire", "AUBERT"),
+        ("Aubert", "", "Aubert"),
+    ],
+)
+def test_the_family_name_comes_first_where_the_column_says_so(text: str, first: str, last: str) -> None:
+    """IMPORT-03."""
+    parts = split_full_name(text, family_first=True)
+    assert (parts.first_name, parts.last_name) == (first, last)
+
+
+@pytest.mark.parametrize(
+    ("text", "organisation", "first", "last"),
+    [
+        ("M. Moreau Jean-Luc", "ste MOREAU FRERES", "Jean-Luc", "Moreau"),
+        ("Guérin P.", "Garage GUÉRIN", "P.", "Guérin"),
+        ("Le Gall Yann", "Atlantique Voiles", "Yann", "Le Gall"),
+        ("Petit Bernard", "SARL Petit & Fils", "Bernard", "Petit"),
+        ("Martin Josette", "ste COQUILLAGES MARTIN", "Josette", "Martin"),
+        ("Marie-Claude Gautier-Dupré", "Ferme des Aubépines", "Marie-Claude", "Gautier-Dupré"),
+        ("Claire Fontaine", "Claire Fontaine SARL", "Claire", "Fontaine"),
+        ("M. Le Goff", "", "", "Le Goff"),
+        ("Anne Le Goff", "", "Anne", "Le Goff"),
+    ],
+)
+def test_what_is_known_tells_the_family_name(text: str, organisation: str, first: str, last: str) -> None:
+    parts = split_full_name(text, organisation=organisation)
+    assert (parts.first_name, parts.last_name) == (first, last)
+
+
+def test_most_names_of_a_column_tell_the_order_of_the_others() -> None:
+    names = ["Zyta Quorin", "Guérin P.", "Moreau Jean-Luc", "Claire Aubert"]
+    assert is_column_family_first(names, default=False)
+    assert not is_column_family_first([*names, "Paul CARON", "Anne Roux"], default=True)
+    assert is_column_family_first(["Zyta Quorin"], default=True)

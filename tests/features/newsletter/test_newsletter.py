@@ -1,0 +1,376 @@
+"""The weekly letter: who reads it, what it tells each of them, and what becomes of it by itself."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+from datetime import date, time, timedelta
+from email import message_from_bytes
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from threading import Thread
+
+import pypdf
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.members.commands import AddConsent
+from secretariat.features.members.rules import Purpose
+from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
+from secretariat.features.newsletter.documents import NewsletterLetters
+from secretariat.features.newsletter.rows import TenderRow
+from secretariat.features.newsletter.rules import BlockKind, IssueState, standard_block_id
+from secretariat.features.newsletter.service import IssueChangedError, IssueSentError
+from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
+from secretariat.formats.eml_writer import Attachment, ComposedMail, build_eml_bytes
+from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.association import image
+from tests.helpers.services.newsletter import event, tender
+from tests.helpers.services.newsletter_sample import MAN, PAPER, SAFETY, WEB, WOMAN, add_newsletter_readers
+from tests.helpers.tables import assert_undoable
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.both_databases
+
+WEEK = date(2027, 5, 31)
+GREETING, TENDERS = standard_block_id(BlockKind.GREETING), standard_block_id(BlockKind.TENDERS)
+
+
+@pytest.fixture
+def reader_ids(app: Application) -> dict[str, int]:
+    return add_newsletter_readers(app)
+
+
+def reader(letters: NewsletterLetters, name: str) -> Addressee:
+    return next(addressee for addressee in letters.addressees if addressee.name == name)
+
+
+def newsletter_text(letters: NewsletterLetters, name: str) -> str:
+    return " ".join(render_letter_text(letters.build_letter(reader(letters, name), by_email=True)).split())
+
+
+def send(app: Application, letters: NewsletterLetters) -> int:
+    chosen = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
+    return app.queue_mailing(letters, chosen, enclosures=(), sender="bonjour@arvenne.example", held_s=20)
+
+
+def answer(sender: str, subject: str) -> bytes:
+    return f"From: {sender}\nDate: Sun, 30 May 2027 10:00:00 +0200\nSubject: {subject}\n\nMerci\n".encode()
+
+
+def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str, int]) -> None:
+    breakfast = event(app, "Les mots de passe", date(2027, 6, 17))
+    event(app, "Après les vacances", date(2027, 9, 7))
+    (claire,) = app.events.search_people("Claire Aubert")
+    app.events.register(
+        RegisterParticipant(event_id=breakfast, person_id=claire.person_id, organisation_id=reader_ids[WOMAN])
+    )
+    tender(app)
+    letters = app.newsletter.letters()
+    assert [(addressee.name, letters.format_variant_name(addressee)) for addressee in letters.addressees] == [
+        (WOMAN, "1 offre"),
+        (MAN, "Sans offre"),
+        (PAPER, "Sans offre"),
+    ]
+    woman, man = newsletter_text(letters, WOMAN), newsletter_text(letters, MAN)
+    assert woman.startswith("Bonjour Claire, ")
+    assert "jeu. 17 juin Les mots de passe, 8 h 30 · vous êtes inscrite" in woman
+    assert "Un appel d’offres pour vous Audit du CHU Réponse avant le 15 juin · pour votre domaine" in woman
+    assert "vacances" not in woman
+    assert "Audit" not in man
+    assert "s’inscrire (objet « Inscription : Les mots de passe »)" in man
+    assert newsletter_text(letters, PAPER).startswith("Bonjour, ")
+
+
+def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_ids: dict[str, int]) -> None:
+    event(app, "Les mots de passe", date(2027, 6, 17))
+    tender(app)
+    letters = app.newsletter.letters()
+    woman = reader(letters, WOMAN)
+    page = render_letter_html(letters.build_letter(woman, by_email=True))
+    assert '<a href="https://marches.example/audit">Audit du CHU</a>' in page
+    assert '<a href="mailto:bonjour@arvenne.example?subject=Ne%20plus%20recevoir%20la%20lettre">la lettre</a>' in page
+    file = io.BytesIO()
+    letters.write_pages(file, letters.addressees, ())
+    assert len(pypdf.PdfReader(file).pages) == 3
+    printed = " ".join(extract_pdf_text(file.getvalue(), 1).split())
+    assert "Un appel d’offres pour vous Audit du CHU" in printed
+    assert "marches.example/audit" in printed
+    assert "s’inscrire (" not in printed
+
+
+def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: dict[str, int]) -> None:
+    tender(app, (WEB,))
+    assert app.newsletter.issue().tenders[0].reader_count == 2
+    ended = assert_undoable(
+        app,
+        lambda: app.newsletter.process_unsubscribe_reply(
+            answer("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")
+        ),
+    )
+    assert (ended.names, ended.purpose, ended.on) == ((WOMAN,), Purpose.TENDERS, date(2027, 5, 30))
+    letters = app.newsletter.letters()
+    assert [letters.format_variant_name(addressee) for addressee in letters.addressees] == [
+        "Sans offre",
+        "1 offre",
+        "Sans offre",
+    ]
+    app.newsletter.process_unsubscribe_reply(answer("claire@abeille.example", "Ne plus recevoir la lettre"))
+    issue = app.newsletter.issue()
+    assert (issue.reader_count, issue.refusing_count) == (2, 1)
+    (opt_out, _tenders) = sorted(app.members.member(reader_ids[WOMAN]).consents, key=lambda consent: consent.purpose)
+    assert opt_out.withdrawn_on == date(2027, 5, 30)
+
+
+def test_an_answer_of_nobody_ends_nothing(app: Application, reader_ids: dict[str, int]) -> None:
+    with pytest.raises(UnknownReaderError, match="ami@ailleurs"):
+        app.newsletter.process_unsubscribe_reply(answer("ami@ailleurs.example", "Ne plus recevoir la lettre"))
+    assert app.newsletter.process_unsubscribe_reply(answer("claire@abeille.example", "Merci pour la lettre")) is None
+    assert app.newsletter.process_unsubscribe_reply(answer("", "Ne plus recevoir la lettre")) is None
+
+
+def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    tender(app, (WEB,))
+    (hugo,) = app.events.search_people("Hugo Odin")
+    assert hugo.person_id
+    app.members.add_consent(AddConsent(party_id=hugo.person_id, purpose=Purpose.NEWSLETTER, given_on=WEEK))
+    letters = app.newsletter.letters()
+    assert [addressee.name for addressee in letters.addressees] == [WOMAN, MAN, "Hugo Odin", PAPER]
+    assert letters.format_variant_name(letters.addressees[2]) == "1 offre"
+    assert app.newsletter.issue().reader_count == 4
+
+
+def test_what_is_called_off_leaves_the_letter_by_itself(app: Application, reader_ids: dict[str, int]) -> None:
+    """An event that is cancelled on Thursday is not announced on Friday."""
+    workshop = event(app, "Atelier Export", date(2027, 6, 17))
+    assert [entry.title for entry in app.newsletter.issue().dates] == ["Atelier Export"]
+    app.events.cancel_event(workshop)
+    issue = app.newsletter.issue()
+    assert (issue.dates, issue.dropped, issue.next_on) == ((), ("Atelier Export",), None)
+    event(app, "La rentrée", date(2027, 9, 7))
+    assert app.newsletter.issue().next_on == date(2027, 9, 7)
+
+
+def test_what_begins_today_is_no_longer_news(app: Application, reader_ids: dict[str, int]) -> None:
+    """The letter would change by itself from one hour to the next, and be refused when it is sent."""
+    event(app, "Ce soir", date(2027, 6, 1), starts=time(18), ends=time(20))
+    event(app, "Demain", date(2027, 6, 2))
+    assert [entry.title for entry in app.newsletter.issue().dates] == ["Demain"]
+
+
+def test_a_letter_that_announces_what_was_called_off_does_not_leave(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    workshop = event(app, "Atelier Export", date(2027, 6, 17))
+    letters = app.newsletter.letters()
+    app.events.cancel_event(workshop)
+    with pytest.raises(IssueChangedError):
+        send(app, letters)
+    assert send(app, app.newsletter.letters())
+
+
+def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, clock: FixedClock) -> None:
+    add_newsletter_readers(app)
+    tender_id = assert_undoable(app, lambda: tender(app))
+    assert [member.name for member in app.newsletter.list_tender_readers(tender_id)] == [WOMAN]
+    assert [member.name for member in app.newsletter.list_readers_without_domains()] == [PAPER]
+    clock.instant += timedelta(days=15)
+    assert not app.newsletter.issue().tenders
+    assert_undoable(app, lambda: app.newsletter.remove_tender(tender_id))
+
+
+def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    """TV-NET-13, as far as domains and deadlines go: decision 036 tells what is not done of it."""
+    for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
+        app.newsletter.save_tender(
+            SaveTender(
+                title=title,
+                link=f"https://marches.example/{title}",
+                domains=(domain,),
+                answer_by=app.today + timedelta(days=days),
+            )
+        )
+    letters = app.newsletter.letters()
+    tenders_by_reader = {
+        addressee.name: [call.title for call, _own in letters.find_tenders(addressee)]
+        for addressee in letters.addressees
+    }
+    assert tenders_by_reader == {WOMAN: ["a", "c"], MAN: ["a"], PAPER: []}
+
+
+def test_a_call_for_tenders_needs_a_title_a_page_and_a_domain(app: Application, reader_ids: dict[str, int]) -> None:
+    with pytest.raises(ValidationError) as refused:
+        SaveTender(title=" ", link="le site")
+    assert refused.value.errors.keys() == {"title", "link", "domains"}
+    with pytest.raises(NotFoundError, match="Plomberie"):
+        tender(app, ("Plomberie",))
+
+
+def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: FixedClock) -> None:
+    add_newsletter_readers(app)
+    event(app, "Les mots de passe", date(2027, 6, 17))
+    letter = app.newsletter
+    (line,) = letter.issue().dates
+    assert_undoable(app, lambda: letter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour.")))
+    letter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
+    letter.move_block(WEEK, TENDERS, 0)
+    added = letter.add_block(AddBlock(week=WEEK, kind=BlockKind.TEXT, text="Le café est prêt."))
+    letter.choose_dates(WEEK, ())
+    letter.set_subject(WEEK, "Une semaine de juin")
+    issue = letter.issue()
+    assert [(block.kind, block.is_on) for block in issue.blocks] == [
+        ("tenders", False),
+        ("greeting", True),
+        ("programme", True),
+        ("newcomers", False),
+        ("text", True),
+    ]
+    assert newsletter_text(letter.letters(), MAN).startswith("Bonjour. Le café est prêt. ")
+    assert not issue.chosen_dates
+    assert letter.letters().build_letter(reader(letter.letters(), MAN), by_email=True).subject == "Une semaine de juin"
+    clock.instant += timedelta(weeks=1)
+    event(app, "Les cartes", date(2027, 6, 18))
+    later = letter.issue()
+    assert [block.kind for block in later.blocks] == ["tenders", "greeting", "programme", "newcomers"]
+    assert [block.text for block in later.blocks if block.is_last_weeks][1] == "Bonjour."
+    assert [entry.title for entry in later.chosen_dates] == ["Les cartes"]
+    assert later.subject == "La lettre d’Arvenne Numérique, semaine 23"
+    assert line.key in {entry.key for entry in later.dates}
+    letter.remove_block(WEEK, added)
+    with pytest.raises(UserError, match="décochez"):
+        letter.remove_block(WEEK, GREETING)
+    with pytest.raises(NotFoundError):
+        letter.remove_block(WEEK, added)
+
+
+def test_a_colleague_who_writes_is_named_for_five_minutes(app: Application, clock: FixedClock) -> None:
+    add_newsletter_readers(app)
+    app.newsletter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
+    with other_workstation(app) as other:
+        other.newsletter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour."))
+        assert {block.typed_by for block in other.newsletter.issue().blocks} == {"", "Camille Morel"}
+    at_work = {block.kind: block.typed_by for block in app.newsletter.issue().blocks if block.typed_by}
+    assert at_work == {BlockKind.GREETING: "Basile Cordier"}
+    clock.instant += timedelta(minutes=6)
+    assert not any(block.typed_by for block in app.newsletter.issue().blocks)
+
+
+def test_a_part_that_every_letter_has_is_not_added_again() -> None:
+    with pytest.raises(ValidationError, match="cochez"):
+        AddBlock(week=WEEK, kind=BlockKind.PROGRAMME)
+
+
+def test_a_letter_leaves_once_unless_it_was_held_back(app: Application, clock: FixedClock) -> None:
+    add_newsletter_readers(app)
+    letter = app.newsletter
+    mailing_id = send(app, letter.letters())
+    issue = letter.issue()
+    assert (issue.state, issue.mailing_id) == (IssueState.SENT, mailing_id)
+    assert app.outbox.mailing(mailing_id).title == "La lettre, semaine 22"
+    with pytest.raises(IssueSentError, match="semaine 22"):
+        send(app, letter.letters())
+    with pytest.raises(IssueSentError):
+        letter.skip(WEEK)
+    app.outbox.withdraw(mailing_id)
+    assert letter.issue().state is IssueState.DRAFT
+    again = send(app, letter.letters())
+    clock.instant += timedelta(days=3)
+    assert letter.issue().mailing_id == again
+    assert letter.prepare_next() == WEEK + timedelta(weeks=1)
+    assert letter.issue().week == WEEK + timedelta(weeks=1)
+    app.undo()
+    assert letter.issue().week == WEEK
+
+
+def test_the_letter_waits_to_be_read_again_from_friday_on(app: Application, clock: FixedClock) -> None:
+    add_newsletter_readers(app)
+    letter = app.newsletter
+    clock.instant += timedelta(days=3)
+    assert letter.find_unsent_issue() is None  # nobody ever sent one
+    send(app, letter.letters())
+    clock.instant += timedelta(days=6)
+    assert letter.find_unsent_issue() is None
+    clock.instant += timedelta(days=1)
+    pending = letter.find_unsent_issue()
+    assert pending is not None
+    assert pending.number == 23
+    letter.skip(pending.week)
+    assert letter.find_unsent_issue() is None
+    letter.resume(pending.week)
+    assert letter.find_unsent_issue() == pending
+
+
+def test_newcomers_are_named_if_they_agreed(app: Application, reader_ids: dict[str, int]) -> None:
+    assert [member.name for member in app.newsletter.issue().newcomers] == [PAPER]
+    app.newsletter.set_block(SetBlock(week=WEEK, block_id=standard_block_id(BlockKind.NEWCOMERS), is_on=True))
+    assert "Nouveaux adhérents Orme Conseil · Clairvent" in newsletter_text(app.newsletter.letters(), MAN)
+
+
+def test_a_poll_is_answered_by_a_message_that_is_ready(app: Application, reader_ids: dict[str, int]) -> None:
+    app.newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
+    assert "Quel jour ? mardi (objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(app.newsletter.letters(), MAN)
+
+
+def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
+    app: Application, reader_ids: dict[str, int]
+) -> None:
+    picture = AddBlock(week=WEEK, kind=BlockKind.IMAGE, text="Le nouveau local", file_name="local.png", content=image())
+    app.newsletter.add_block(picture)
+    app.newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7"))
+    letters = app.newsletter.letters()
+    woman, postal_reader = reader(letters, WOMAN), reader(letters, PAPER)
+    assert "Le nouveau local Pièce jointe : Plan.pdf" in newsletter_text(letters, WOMAN)
+    names = [file.name for file in letters.attached_files]
+    assert (
+        [file.name for file in letters.build_attachments(woman, names)],
+        letters.build_attachments(postal_reader, names),
+    ) == (names, ())
+    page = render_letter_html(letters.build_letter(woman, by_email=True))
+    files = tuple(
+        Attachment(name=file.name, content=file.content, kind=file.media_type) for file in letters.attached_files
+    )
+    sent = message_from_bytes(
+        build_eml_bytes(ComposedMail(name=WOMAN, email=woman.email, subject="", text="", page=page, attachments=files))
+    )
+    (shown,) = (part for part in sent.walk() if part["Content-ID"])
+    assert f"cid:{shown['Content-ID'].strip('<>')}" in page
+    assert [part.get_filename() for part in sent.walk() if part.get_content_disposition() == "attachment"] == names[1:]
+    letters.write_pages(io.BytesIO(), [postal_reader], ())
+    with pytest.raises(UserError, match="PNG"):
+        app.newsletter.add_block(replace(picture, content=b"GIF89a"))
+
+
+def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, reader_ids: dict[str, int]) -> None:
+    page = """<html><head><title>Portail des marchés</title><style>h1 {}</style></head><body>
+        <h1>Refonte du site du <b>Val d’Arvenne</b></h1><p>Publié le 2 mai 2027.</p>
+        <p>Date limite de remise des offres&nbsp;: 29 juin 2027 à 12&nbsp;h</p><p>Développement web</p>"""
+
+    class Page(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(200)
+            self.send_header("Content-Type", "text/html; charset=utf-8")
+            self.end_headers()
+            self.wfile.write(page.encode())
+
+        def log_message(self, *_args: object) -> None:
+            return
+
+    with HTTPServer(("127.0.0.1", 0), Page) as server:
+        Thread(target=server.handle_request, daemon=True).start()
+        link = f"http://127.0.0.1:{server.server_port}/avis"
+        preview = app.newsletter.suggest_tender_from_link(link)
+    assert (preview.title, preview.answer_by, preview.domains) == (
+        "Refonte du site du Val d’Arvenne",
+        date(2027, 6, 29),
+        (WEB,),
+    )
+    for nowhere in (link, "file:///etc/hostname"):
+        assert app.newsletter.suggest_tender_from_link(nowhere) == TenderRow(id=0, title="", link=nowhere)

@@ -1,0 +1,79 @@
+"""What somebody lent to others, a name or an address, goes with her; and half a name where it can mean only her."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.events.commands.tickets_and_participant_import import EditRegistration, ImportParticipants
+from secretariat.features.members.commands import AddContact, NewContact
+from secretariat.features.tasks.commands import AddNote, SaveTask
+from tests.helpers.services import dues_sample
+from tests.helpers.services.accounting_sample import set_clock_date
+from tests.helpers.services.privacy_sample import CONTACT, GUEST, find_person, find_values_in_tables
+from tests.helpers.services.tickets_sample import (
+    HELLOASSO,
+    build_list_import,
+    prepare_workshop,
+    registrations_by_name,
+    ticket,
+)
+
+HERS, ADDRESS = ("Ombeline", "Dratzkow", "od@ailleurs"), "od@ailleurs.example"
+AFTERWARDS = date(2027, 7, 1)
+
+
+def test_the_places_of_her_companions_no_longer_bear_her_name(app: Application, clock: FixedClock) -> None:
+    """One stays unnamed, one is named later, and one is in a list that was undone."""
+    event_id = prepare_workshop(app)
+    app.tickets.import_participants(ImportParticipants(event_id=event_id, text=f"{GUEST} + 3"))
+    app.undo()
+    app.tickets.import_participants(ImportParticipants(event_id=event_id, text=f"{GUEST} + 2"))
+    second = next(
+        row for name, row in registrations_by_name(app, event_id).items() if name.startswith("Accompagnant 2")
+    )
+    named = EditRegistration(registration_id=second.id, version=second.version, name="Pim Zwolle")
+    app.tickets.edit_registration(named)
+    set_clock_date(clock, AFTERWARDS)
+    counts = app.events.detail(event_id).row.counts
+    assert [person.name for person in app.privacy.people() if "Dratzkow" in person.name] == [GUEST]
+    app.anonymise([find_person(app, GUEST).id])
+    assert not find_values_in_tables(app, HERS)
+    assert (app.events.detail(event_id).row.counts, "Pim Zwolle" in registrations_by_name(app, event_id)) == (
+        counts,
+        True,
+    )
+
+
+@pytest.mark.parametrize(("address", "step"), [(ADDRESS, 1), ("dratzkow@ailleurs.example", -1)])
+def test_the_address_of_who_ordered_is_hers_alone(app: Application, clock: FixedClock, address: str, step: int) -> None:
+    event_id = prepare_workshop(app)
+    names = (GUEST, "Pim Zwolle", "Luc Roy")[::step]
+    order = (ticket(1, name, address, payer=GUEST, number=at) for at, name in enumerate(names, 1))
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *order))
+    set_clock_date(clock, AFTERWARDS)
+    app.anonymise([find_person(app, "Luc Roy").id])
+    assert registrations_by_name(app, event_id)[GUEST].email == address
+    app.anonymise([find_person(app, GUEST).id])
+    assert not find_values_in_tables(app, HERS)
+    assert registrations_by_name(app, event_id)["Pim Zwolle"].paid == 45
+
+
+def test_half_a_name_goes_from_what_was_noted_of_his_firm_unless_another_bears_it(app: Application) -> None:
+    firms = dues_sample.prepare(app)
+    firm, other, he = firms["Brume"], firms["Caillou"], NewContact(first_name="Aurèle", last_name="Vasseneix")
+    contact = app.members.add_contact(AddContact(organisation_id=firm, contact=he))
+    app.members.add_contact(AddContact(organisation_id=firm, contact=replace(he, last_name="Roy")))
+    app.notes.add_note(AddNote(party_id=firm, text="Vasseneix est en arrêt, voir Aurèle"))
+    app.notes.remove_note(app.notes.add_note(AddNote(party_id=firm, text="VASSENEIX revient")))
+    app.notes.remove_task(app.notes.save_task(SaveTask(party_id=firm, text="Relancer Vasseneix")))
+    app.notes.add_note(AddNote(party_id=other, text="Livrer à Aurèle-sur-Loire"))
+    app.members.remove_contact(contact)
+    (called,) = app.anonymise([find_person(app, CONTACT).id]).names
+    assert not find_values_in_tables(app, ("Vasseneix",))
+    assert [note.text for note in app.notes.notes_of(firm)] == [f"{called} est en arrêt, voir Aurèle"]
+    assert app.notes.notes_of(other)[0].text == "Livrer à Aurèle-sur-Loire"

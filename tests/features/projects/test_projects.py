@@ -1,0 +1,256 @@
+"""The file of a project: its carriers, its rapporteurs, its grid, its news and its end."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.stale_mail import find_stale_reason
+from secretariat.features.members.rules import State
+from secretariat.features.projects.commands import (
+    NameRapporteurs,
+    SaveFollowUp,
+    SaveLabelRules,
+    SaveReviewScores,
+    StopProject,
+    WriteOpinion,
+)
+from secretariat.features.projects.queries import load_aids_between
+from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStage, ProjectStopReason
+from secretariat.features.projects.service.applications_and_follow_ups import ProjectLeadNotMemberError
+from secretariat.features.projects.service.loading_and_resolution_sync import ProjectStageError
+from tests.helpers.proofreading import extract_pdf_text, proofread_letter
+from tests.helpers.services.meetings_sample import add_company
+from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+RULES = SaveLabelRules(
+    criteria=(("Idée", 3), ("", None), ("Équipe", 1)),
+    labelled_from=Decimal(4),
+    reserves_from=Decimal("3.25"),
+    adjourned_from=Decimal(1),
+    committee_days=14,
+    review_days=7,
+    file_days=21,
+    members_only=False,
+)
+NEWS = SaveFollowUp(project_id=1, noted_on=date(2028, 6, 1), advance=ProjectProgress.RUNNING)
+
+
+@pytest.fixture
+def committee(app: Application, clock: FixedClock) -> CommitteeSample:
+    return CommitteeSample.create(app, clock)
+
+
+def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
+    app: Application, committee: CommitteeSample
+) -> None:
+    service, people = app.projects, committee.people
+    command = committee.build_command(partners=("cierzo", "Joran", "Un laboratoire", "un laboratoire"))
+    project = assert_undoable(app, lambda: service.save_project(command))
+    row = service.project(project)
+    assert (row.stage, row.partners, row.due_on) == (
+        ProjectStage.RECEIVED,
+        ("Cierzo", "un laboratoire"),
+        date(2027, 5, 14),
+    )
+    named = NameRapporteurs(project_id=project, first_id=people["Alizé"], second_id=people["Borée"])
+    for early in (lambda: service.name_rapporteurs(named), lambda: committee.schedule(project)):
+        with pytest.raises(ProjectStageError, match="recevable"):
+            early()
+    assert_undoable(app, lambda: service.admit(project))
+    with pytest.raises(ProjectStageError, match="déjà"):
+        service.admit(project)
+    assert_undoable(app, lambda: service.name_rapporteurs(named))
+    first, second = service.project(project).reviews
+    assert_undoable(app, lambda: service.give_marks(SaveReviewScores(review_id=first.id, marks=GOOD_MARKS[0])))
+    assert (service.project(project).stage, service.project(project).note) == (ProjectStage.REVIEW, None)
+    with pytest.raises(ProjectStageError, match="6 critères"):
+        service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 2)))
+    service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 3, 5, 4, 4, 3), comment="Déjà vu."))
+    pages = io.BytesIO()
+    service.print_grid(project, pages)
+    assert all(
+        phrase in extract_pdf_text(pages.getvalue()) for phrase in ("3,55", "3,15", "3,35", "À discuter", "Déjà vu.")
+    )
+    service.name_rapporteurs(replace(named, first_id=people["Duna"]))
+    assert [review.marks for review in service.project(project).reviews] == [(1, 3, 5, 4, 4, 3), ()]
+    assert_undoable(app, lambda: service.remove(project))
+
+
+def test_nobody_reads_a_project_that_his_firm_is_in(app: Application, committee: CommitteeSample) -> None:
+    project, people = committee.add_reviewed_project(partners=("Cierzo",)), committee.people
+    with pytest.raises(ValidationError) as refused:
+        app.projects.name_rapporteurs(
+            NameRapporteurs(project_id=project, first_id=people["Joran"], second_id=people["Cierzo"])
+        )
+    assert set(refused.value.errors) == {"first_id", "second_id"}
+    with pytest.raises(ValidationError, match="Alix Renard est rapporteur"):
+        app.projects.save_project(committee.build_command(partners=("Alizé",), project_id=project))
+    assert app.projects.project(project).partners == ("Cierzo",)
+    for outsider in ("Belle Rive", "Belle-Rive"):
+        app.projects.save_project(committee.build_command(partners=("Du-Na", outsider), project_id=project))
+        assert set(app.projects.project(project).partners) == {"Duna", outsider}
+
+
+def test_other_rules_hold_for_the_projects_without_marks(app: Application, committee: CommitteeSample) -> None:
+    marked = committee.add_reviewed_project()
+    candidate = add_company(app, "Zéphyr", ("Madame", "Zoé", "Roy"), state=State.CANDIDATE)
+    project = app.projects.save_project(committee.build_command("Ibis", carrier_id=candidate))
+    with pytest.raises(ProjectLeadNotMemberError):
+        app.projects.admit(project)
+    assert_undoable(app, lambda: app.projects.save_rules(RULES))
+    app.projects.admit(project)
+    row = app.projects.project(project)
+    assert (row.grid.criteria, row.grid.floors) == ((("Idée", 3), ("Équipe", 1)), (400, 325, 100))
+    assert row.days.committee_on == date(2027, 6, 1)
+    assert app.projects.project(marked).proposal is Opinion.LABELLED
+
+
+def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
+    app: Application, committee: CommitteeSample
+) -> None:
+    one, other = (
+        committee.write_opinion(committee.schedule(committee.add_reviewed_project(*args)))
+        for args in (("Hydra", "Joran"), ("Lyra", "Khamsin"))
+    )
+    committee.open()
+    committee.vote(one)
+    committee.vote(other)
+    assert committee.meeting is not None
+    app.projects.issue_attestations(committee.meeting)
+    letters = app.projects.build_notifications(committee.meeting)
+    mailing = app.queue_mailing(
+        letters, {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}, enclosures=()
+    )
+    app.projects.stop(StopProject(project_id=one, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation"))
+    with app.store.read() as unit:
+        written = unit.get(Mailing, mailing)
+        stale_reasons = [
+            find_stale_reason(PendingMessage(unit.session, written, [committee.firms[name]], "", committee.clock.now()))
+            for name in ("Joran", "Khamsin")
+        ]
+    assert stale_reasons == [StaleReason.PROJECT, None]
+
+
+def test_an_aid_is_no_more_than_the_project_costs(app: Application, committee: CommitteeSample) -> None:
+    committee.add_labelled_project(budget=Decimal(120_000))
+    news = replace(NEWS, noted_on=app.today, aid=Decimal(540_000), aid_on=app.today)
+    with pytest.raises(ValidationError, match="dépasse le coût"):
+        app.projects.save_follow_up(news)
+    app.projects.save_follow_up(replace(news, aid=Decimal(120_000)))
+
+
+def test_news_are_asked_each_year_until_the_project_is_over(app: Application, committee: CommitteeSample) -> None:
+    project = committee.add_labelled_project()
+    assert app.projects.project(project).follow_up_on == date(2028, 6, 4)
+    assert app.projects.build_news_requests().addressees == ()
+    committee.clock.instant += timedelta(days=363)
+    letters = app.projects.build_news_requests()
+    assert "Hydra" in proofread_letter(letters, letters.addressees[0])[0]
+    committee.send(letters)
+    assert app.projects.build_news_requests().addressees[0].exclusion_reason is not None
+    with pytest.raises(ValidationError, match="entre l’avis"):
+        app.projects.save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
+    news = replace(NEWS, aid=Decimal(90_000), aid_on=date(2027, 11, 3))
+    assert_undoable(app, lambda: app.projects.save_follow_up(news))
+    row = app.projects.project(project)
+    assert (row.follow_up_on, row.has_news_request) == (date(2029, 6, 1), False)
+    last = app.projects.save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
+    assert app.projects.project(project).stage is ProjectStage.CLOSED
+    with app.store.read() as unit:
+        years = [load_aids_between(unit.session, date(year, 1, 1), date(year, 12, 31)) for year in (2027, 2028)]
+    assert [[row.aid for row in rows] for rows in years] == [[90_000], []]
+    assert_undoable(app, lambda: app.projects.remove_follow_up(last))
+
+
+def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
+    app: Application, committee: CommitteeSample
+) -> None:
+    project, service = committee.add_labelled_project(), app.projects
+    with pytest.raises(ValidationError, match="LAB-2027-001") as refused:
+        service.save_project(
+            committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)
+        )
+    assert set(refused.value.errors) == {"call_title", "partners"}
+    with pytest.raises(ProjectStageError, match="a rendu son avis"):
+        service.give_marks(SaveReviewScores(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
+    with pytest.raises(ProjectStageError, match="conservé"):
+        service.remove(project)
+    with pytest.raises(ValidationError, match="retrait du label"):
+        service.stop(StopProject(project_id=project, stop=ProjectStopReason.INADMISSIBLE, reason="Non"))
+    assert_undoable(
+        app, lambda: service.stop(StopProject(project_id=project, stop=ProjectStopReason.WITHDRAWN, reason="Fraude"))
+    )
+    with pytest.raises(ProjectStageError, match="pas d’attestation"):
+        service.print_attestation(project, io.BytesIO())
+    assert_undoable(app, lambda: service.resume(project))
+    with pytest.raises(ProjectStageError, match="pas été arrêté"):
+        service.resume(project)
+
+
+def test_a_project_that_was_ended_takes_no_step(app: Application, committee: CommitteeSample) -> None:
+    project = committee.schedule(committee.add_reviewed_project())
+    ending = StopProject(project_id=project, stop=ProjectStopReason.GIVEN_UP, reason="Partenaire parti")
+    with pytest.raises(ProjectStageError, match="pas labellisé"):
+        app.projects.save_follow_up(NEWS)
+    with pytest.raises(ProjectStageError, match="retirez-le"):
+        app.projects.stop(ending)
+    app.projects.unschedule(project)
+    app.projects.stop(ending)
+    with pytest.raises(ProjectStageError, match="reprenez-le"):
+        committee.schedule(project)
+
+
+@pytest.mark.parametrize(
+    ("field", "changes"),
+    [
+        ("title", {"title": " "}),
+        ("carrier_id", {"carrier_id": None}),
+        ("call_title", {"call_title": ""}),
+        ("closes_on", {"closes_on": None}),
+        ("budget", {"budget": Decimal(-1)}),
+        ("asked", {"budget": Decimal(10), "asked": Decimal(11)}),
+    ],
+)
+def test_a_file_is_refused_where_it_is_wrong(field: str, changes: dict[str, Any]) -> None:
+    with pytest.raises(ValidationError) as refused:
+        CommitteeSample(None, None, 0, {"Joran": 1}, {}).build_command(**changes)  # type: ignore[arg-type]
+    assert set(refused.value.errors) == {field}
+
+
+@pytest.mark.parametrize(
+    ("field", "make"),
+    [
+        ("second_id", lambda: NameRapporteurs(project_id=1, first_id=2, second_id=2)),
+        ("first_id", lambda: NameRapporteurs(project_id=1, first_id=None, second_id=2)),
+        ("mark_1", lambda: SaveReviewScores(review_id=1, marks=(0, 6))),
+        ("reasons", lambda: WriteOpinion(project_id=1, opinion=Opinion.REFUSED, reasons="")),
+        ("advice", lambda: WriteOpinion(project_id=1, opinion=Opinion.RESERVES, reasons="Oui")),
+        ("reason", lambda: StopProject(project_id=1, stop=ProjectStopReason.GIVEN_UP, reason="")),
+        ("aid_on", lambda: replace(NEWS, aid=Decimal(1))),
+        ("aid", lambda: replace(NEWS, aid_on=NEWS.noted_on)),
+        ("weight_0", lambda: replace(RULES, criteria=(("Idée", None),))),
+        ("name_0", lambda: replace(RULES, criteria=())),
+        ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("idee", 2)))),
+        ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("", 2)))),
+        ("reserves_from", lambda: replace(RULES, reserves_from=Decimal("4.5"))),
+    ],
+)
+def test_a_request_is_refused_where_it_is_wrong(field: str, make: Any) -> None:
+    with pytest.raises(ValidationError) as refused:
+        make()
+    assert set(refused.value.errors) == {field}

@@ -1,0 +1,410 @@
+"""A labelling committee sits: its quorum and its votes are those of any meeting, and the papers say what it decided."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+from datetime import date, time, timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveMandate
+from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
+from secretariat.features.meetings.minutes.commands import CorrectVote
+from secretariat.features.meetings.planning.commands import CallSecondMeeting
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.voting.commands import GroupTally, SaveResolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.members.rules import Channel
+from secretariat.features.projects.commands import ScheduleProjectReview
+from secretariat.features.projects.queries import load_opinions_between
+from secretariat.features.projects.rules import Opinion, ProjectStage
+from secretariat.features.projects.service.loading_and_resolution_sync import ProjectStageError
+from secretariat.features.projects.text import format_project_state, parse_opinion_resolution
+from secretariat.features.search.rules import SearchGroup
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.proofreading import extract_pdf_text, proofread_letter
+from tests.helpers.services.projects_sample import CLOSES_ON, HELD_ON, CommitteeSample
+from tests.helpers.tables import assert_undoable
+
+
+@pytest.fixture
+def committee(app: Application, clock: FixedClock) -> CommitteeSample:
+    return CommitteeSample.create(app, clock)
+
+
+def plain(text: str) -> str:
+    return " ".join(text.split())
+
+
+def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, committee: CommitteeSample) -> None:
+    cases = (
+        ("Hydra", "Joran", Opinion.LABELLED, ""),
+        ("Ibis", "Cierzo", Opinion.RESERVES, "Le calendrier."),
+        ("Jade", "Khamsin", Opinion.RESERVES, "Le budget."),
+        ("Koala", "Levante", Opinion.ADJOURNED, "Un associé."),
+        ("Lynx", "Mistral", Opinion.REFUSED, ""),
+    )
+    ids = [
+        committee.write_opinion(committee.schedule(committee.add_reviewed_project(title, firm)), *opinion)
+        for title, firm, *opinion in cases
+    ]
+    committee.open()
+    for project, yes in zip(ids, (7, 6, 7, 7, 7), strict=True):
+        committee.vote(project, yes)
+    meeting = committee.current_opinion(ids[0]).meeting_id
+    app.live_meeting.close_meeting(meeting)
+    assert {project.stage for project in app.projects.projects()} == {ProjectStage.TO_NOTIFY}
+    assert app.projects.issue_attestations(meeting) == ("LAB-2027-001", "LAB-2027-002", "LAB-2027-003")
+
+    letters = app.projects.build_notifications(meeting)
+    texts = {addressee.detail: plain(proofread_letter(letters, addressee)[1]) for addressee in letters.addressees}
+    assert "Son avis : labellisé." in texts["Hydra"]
+    assert all(phrase in texts["Ibis"] for phrase in ("avec réserves.", "Réserves : Le calendrier.", "LAB-2027-002"))
+    assert all(phrase in texts["Koala"] for phrase in ("Son avis : ajourné.", "Points à améliorer : Un associé."))
+    assert all(phrase in texts["Lynx"] for phrase in ("label refusé.", f"Motif {ids[4]}."))
+    assert "LAB-" not in texts["Koala"] + texts["Lynx"]
+    sent = {
+        row.name: app.outbox.message_content(row.id).files[1:] for row in app.outbox.messages(committee.send(letters))
+    }
+    assert sent["Levante"] == sent["Mistral"] == ()
+    (attestation,) = sent["Khamsin"]
+    page = plain(extract_pdf_text(attestation.content))
+    for phrase in ("LAB-2027-003", "Jade", "Khamsin", "Innovation 2027", "4 juin 2027", "avec réserves", "1 sur 1"):
+        assert phrase in page
+    assert "3,60" not in page
+
+    minutes = plain(generate_minutes(app, meeting))
+    assert minutes.count("Rapporteurs : ") == 5
+    assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
+    for phrase in (
+        "labellise le projet « Hydra »",
+        "ajourne le projet « Koala »",
+        "refuse le label au projet « Lynx »",
+        "lien avec Cierzo, porteur du projet",
+        "6 présents ou représentés sur 8, pour 4 requis",
+    ):
+        assert phrase in minutes
+    assert [app.projects.project(project_id).stage for project_id in ids] == [
+        *[ProjectStage.FOLLOWED] * 3,
+        ProjectStage.READY,
+        ProjectStage.CLOSED,
+    ]
+    with app.store.read() as unit:
+        assert [opinion.is_label for opinion in load_opinions_between(unit.session, HELD_ON, HELD_ON)] == [True] * 3 + [
+            False
+        ] * 2
+        assert load_opinions_between(unit.session, date(2027, 1, 1), HELD_ON - timedelta(days=1)) == ()
+
+
+def test_two_who_step_aside_leave_the_quorum_of_that_item(app: Application, committee: CommitteeSample) -> None:
+    """TV-NET-08"""
+    project = committee.write_opinion(
+        committee.schedule(committee.add_reviewed_project(carrier="Cierzo", partners=("duna",)))
+    )
+    other = committee.schedule(committee.add_reviewed_project("Ibis"))
+    committee.open(7)
+    figures = committee.vote(project, 3, 2)
+    assert (figures.quorum.base, figures.quorum.threshold, figures.quorum.counted) == (7, 4, 5)
+    assert (figures.is_adopted, committee.current_opinion(project).is_label) == (True, True)
+    quorum = committee.vote(other).quorum
+    assert (quorum.base, quorum.threshold, quorum.counted) == (9, 5, 7)
+
+
+def test_an_item_is_not_voted_when_too_few_are_left(app: Application, committee: CommitteeSample) -> None:
+    project = committee.schedule(committee.add_reviewed_project(carrier="Cierzo", partners=("Duna",)))
+    committee.open(5)
+    with pytest.raises(NoQuorumError, match=r"\b3\b.*\b4\b"):
+        committee.vote(project, 3)
+
+
+def test_the_resolution_follows_the_file_until_reasons_are_written(
+    app: Application, committee: CommitteeSample
+) -> None:
+    project = committee.add_reviewed_project(marks=((3,) * 6, (3,) * 6))
+    assert_undoable(app, lambda: committee.schedule(project))
+    assert "labellise avec réserves" in committee.current_opinion(project).voted_text
+    assert_undoable(app, lambda: committee.write_opinion(project, Opinion.ADJOURNED))
+    app.projects.save_project(committee.build_command("Hydre", partners=("Eurus",), project_id=project))
+    current = committee.current_opinion(project)
+    assert "ajourne le projet « Hydre »" in plain(current.voted_text)
+    assert current.recused == (("Édith Marchand", "lien avec Eurus, partenaire du projet"),)
+    assert [plain(item.title) for item in app.meetings.detail(current.meeting_id).agenda] == ["Projet « Hydre »"]
+
+
+def test_after_a_rejection_another_opinion_keeps_the_recusals(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()))
+    committee.open()
+    app.voting.recuse(committee.current_opinion(project).resolution_id, committee.people["Foehn"], "Concurrent")
+    notices: list[str] = []
+    app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+    committee.vote(project, 2, 4)
+    assert "avant de lever la séance" in notices[-1]
+    assert app.projects.project(project).stage is ProjectStage.SCHEDULED
+    with pytest.raises(ProjectStageError, match="autre avis"):
+        app.projects.unschedule(project)
+    committee.write_opinion(project, Opinion.REFUSED)
+    assert [voter.name for voter in committee.vote(project, 6).recused] == ["Fabrice Nollet"]
+    assert [opinion.is_given for opinion in app.projects.project(project).opinions] == [False, True]
+    with pytest.raises(ProjectStageError, match="Aucun projet"):
+        app.projects.issue_attestations(committee.current_opinion(project).meeting_id)
+
+
+def test_a_text_amended_in_the_sitting_gives_no_label_unasked(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()))
+    committee.open()
+    put = committee.current_opinion(project)
+    app.voting.save_resolution(
+        SaveResolution(
+            meeting_id=put.meeting_id,
+            resolution_id=put.resolution_id,
+            title="Hydra",
+            text="Le comité ajourne le projet.",
+        )
+    )
+    committee.vote(project)
+    assert app.projects.project(project).label is None
+    assert [addressee.may_be_included for addressee in app.projects.build_notifications(put.meeting_id).addressees] == [
+        False
+    ]
+    committee.write_opinion(project, Opinion.ADJOURNED)
+    assert (committee.current_opinion(project).is_complete, committee.current_opinion(project).voted_text) == (
+        True,
+        "Le comité ajourne le projet.",
+    )
+
+
+def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, committee: CommitteeSample) -> None:
+    project = committee.schedule(committee.add_reviewed_project())
+    committee.open()
+    app.voting.open_vote(committee.current_opinion(project).resolution_id)
+    with pytest.raises(ProjectStageError, match="est ouvert"):
+        committee.write_opinion(project)
+    app.undo()
+    committee.vote(project)
+    meeting = committee.current_opinion(project).meeting_id
+    with pytest.raises(ProjectStageError):
+        app.projects.issue_attestations(meeting)
+    with pytest.raises(ValidationError, match="seul un autre vote"):
+        committee.write_opinion(project, Opinion.REFUSED)
+    committee.write_opinion(project)
+    assert [addressee.may_be_included for addressee in app.projects.build_notifications(meeting).addressees] == [False]
+    with pytest.raises(ProjectStageError, match="pas d’attestation"):
+        app.projects.print_attestation(project, io.BytesIO())
+    assert app.projects.issue_attestations(meeting) == ("LAB-2027-001",)
+    app.undo()
+    assert app.projects.issue_attestations(meeting) == ("LAB-2027-002",)
+    committee.send(app.projects.build_notifications(meeting))
+    with pytest.raises(ProjectStageError, match="notifié"):
+        committee.write_opinion(project)
+    with pytest.raises(ProjectStageError, match="a rendu son avis"):
+        committee.schedule(project)
+
+
+def test_a_carrier_of_two_projects_hears_of_each_and_on_paper_too(app: Application, committee: CommitteeSample) -> None:
+    ids = [
+        committee.write_opinion(committee.schedule(committee.add_reviewed_project(title)))
+        for title in ("Hydra", "Ibis")
+    ]
+    committee.open()
+    for project in ids:
+        committee.vote(project)
+    meeting = committee.current_opinion(ids[0]).meeting_id
+    app.projects.issue_attestations(meeting)
+    committee.send(app.projects.build_notifications(meeting, ids[1]))
+    assert [app.projects.project(project_id).stage for project_id in ids] == [
+        ProjectStage.TO_NOTIFY,
+        ProjectStage.FOLLOWED,
+    ]
+    letters, pages = app.projects.build_notifications(meeting), io.BytesIO()
+    (reader,) = letters.addressees
+    assert (reader.detail, reader.exclusion_reason) == ("Hydra", None)
+    letters.write_pages(
+        pages, [replace(reader, channel=Channel.PAPER)], [enclosure.key for enclosure in letters.enclosures]
+    )
+    assert "Attestation de labellisation" in extract_pdf_text(pages.getvalue())
+
+
+def test_a_project_leaves_an_agenda_from_either_side(app: Application, committee: CommitteeSample) -> None:
+    first, second, third = (
+        committee.schedule(committee.add_reviewed_project(title)) for title in ("Hydra", "Ibis", "Jade")
+    )
+    meeting = committee.current_opinion(first).meeting_id
+    with pytest.raises(ProjectStageError, match="retirez-le d’abord"):
+        committee.schedule(first)
+    assert_undoable(app, lambda: app.projects.unschedule(first))
+    with pytest.raises(ProjectStageError, match="aucun ordre du jour"):
+        committee.write_opinion(first)
+    assert_undoable(app, lambda: app.meetings.remove_agenda_item(app.meetings.detail(meeting).agenda[0].id))
+    assert [app.projects.project(project_id).stage for project_id in (first, second)] == [ProjectStage.READY] * 2
+    committee.schedule(second)
+    committee.open()
+    committee.vote(third)
+    app.projects.unschedule(second)
+    assert app.voting.resolutions(meeting)[-1].state is ResolutionState.WITHDRAWN
+    assert app.projects.project(second).stage is ProjectStage.READY
+
+
+def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
+    app: Application, committee: CommitteeSample
+) -> None:
+    project = committee.write_opinion(
+        committee.schedule(committee.add_reviewed_project(closes_on=date(2027, 7, 30))), Opinion.REFUSED
+    )
+    first, committee.clock.instant = (
+        committee.current_opinion(project).meeting_id,
+        committee.clock.instant + timedelta(days=4),
+    )
+    app.meetings.end_meeting(first, MeetingState.QUORUM_FAILED)
+    assert app.projects.project(project).stage is ProjectStage.READY
+    committee.meeting = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 6, 25)))
+    committee.schedule(project)
+    (vote,) = app.voting.resolutions(committee.meeting)
+    assert (vote.id, Opinion.REFUSED) == (
+        committee.current_opinion(project).resolution_id,
+        committee.current_opinion(project).opinion,
+    )
+
+
+def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, committee: CommitteeSample) -> None:
+    project = committee.add_reviewed_project()
+    with pytest.raises(ValidationError, match="clos le 15"):
+        app.projects.schedule(
+            ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
+        )
+    with pytest.raises(ValidationError):
+        ScheduleProjectReview(project_id=project)
+    board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
+    with pytest.raises(ProjectStageError, match="commission ou un comité"):
+        app.projects.schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
+    meeting = app.projects.schedule(
+        ScheduleProjectReview(project_id=project, held_on=date(2027, 6, 2), starts=time(10))
+    )
+    assert app.meetings.detail(meeting).body_id == app.projects.last_committee() == committee.body
+    assert app.projects.project(project).days.review_on == date(2027, 5, 26)
+    pages = io.BytesIO()
+    app.projects.print_undertaking(meeting, pages)
+    assert all(phrase in extract_pdf_text(pages.getvalue()) for phrase in ("Hydra", "Inès Carlier"))
+
+
+def test_a_committee_does_not_sit_twice_at_the_same_hour(committee: CommitteeSample) -> None:
+    committee.schedule(committee.add_reviewed_project())
+    committee.meeting = None
+    with pytest.raises(ValidationError, match="siège déjà"):
+        committee.schedule(committee.add_reviewed_project("Ibis"))
+
+
+def test_the_search_tells_the_opinion_that_was_adopted(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()), Opinion.REFUSED)
+    committee.open()
+    committee.vote(project)
+    (answer,) = app.search.find("hydra", group=SearchGroup.DECISIONS).results
+    assert "refusé" in answer.entry.detail.lower()
+
+
+def test_the_reasons_and_reserves_of_an_amended_text_are_those_that_were_voted(committee: CommitteeSample) -> None:
+    project = committee.write_opinion(
+        committee.schedule(committee.add_reviewed_project()), Opinion.RESERVES, "Revoir le RGPD."
+    )
+    amended = committee.current_opinion(project).voted_text + "\nUn client pilote : à trouver."
+    assert parse_opinion_resolution(amended) == {
+        "reasons": f"Motif {project}.",
+        "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
+    }
+    assert parse_opinion_resolution("Le comité ajourne le projet.") == {"reasons": "", "advice": ""}
+
+
+def test_who_is_seated_after_a_project_was_put_steps_aside_too(app: Application, committee: CommitteeSample) -> None:
+    project = committee.schedule(committee.add_reviewed_project(partners=("Duna",)))
+    app.voting.unrecuse(committee.current_opinion(project).resolution_id, committee.people["Duna"])
+    mandate = SaveMandate(body_id=committee.body, person_id=committee.people["Joran"], starts_on=date(2027, 6, 1))
+    assert_undoable(app, lambda: app.committees.save_mandate(mandate))
+    assert [reason for _name, reason in committee.current_opinion(project).recused] == [
+        "lien avec Joran, porteur du projet"
+    ]
+
+
+def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()), Opinion.REFUSED)
+    committee.open()
+    committee.vote(project)
+    letters = app.projects.build_notifications(committee.current_opinion(project).meeting_id)
+    mailing = app.queue_mailing(letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+    row = app.projects.project(project)
+    assert (row.stage, format_project_state(row)) == (ProjectStage.TO_NOTIFY, "Avis en partance")
+    app.outbox.mark_sent(mailing)
+    assert app.projects.project(project).stage is ProjectStage.CLOSED
+
+
+def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(
+    app: Application, committee: CommitteeSample
+) -> None:
+    meeting = committee.current_opinion(committee.schedule(committee.add_reviewed_project())).meeting_id
+    noted = [committee.people[firm] for firm in ("Alizé", "Inverna")]
+    app.meetings.record_presences(
+        noted, RecordPresence(meeting_id=meeting, party_id=1, presence=AttendanceStatus.PRESENT)
+    )
+    assert [entry[0] for entry in app.live_meeting.detail(meeting).premarked] == noted
+    committee.open(7)
+    app.live_meeting.close_meeting(meeting)
+    presences = {row.party_id: row.presence for row in app.meetings.attendance(meeting)}
+    assert [presences[party_id] for party_id in noted] == [AttendanceStatus.PRESENT, AttendanceStatus.ABSENT]
+
+
+def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(
+        committee.schedule(committee.add_reviewed_project()), Opinion.RESERVES, "Le budget."
+    )
+    committee.open()
+    committee.vote(project)
+    with pytest.raises(ValidationError, match="a voté") as refused:
+        app.projects.save_project(
+            committee.build_command("Ibis", "Duna", call_title="France 2030", partners=("Eurus",), project_id=project)
+        )
+    assert set(refused.value.errors) == {"title", "carrier_id", "call_title", "partners"}
+    with pytest.raises(ValidationError, match="a voté") as refused:
+        committee.write_opinion(project, Opinion.RESERVES, "Le calendrier.")
+    assert set(refused.value.errors) == {"advice"}
+    assert app.projects.save_project(
+        committee.build_command(closes_on=date(2027, 7, 1), summary="Eau", project_id=project)
+    )
+
+
+def test_an_adjourned_project_ends_when_it_is_presented_again(app: Application, committee: CommitteeSample) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()), Opinion.ADJOURNED)
+    again = committee.build_command(call_title="France 2030", follows_id=project)
+    app.projects.save_project(again)
+    assert app.projects.project(project).stop is None
+    committee.open()
+    committee.vote(project)
+    committee.send(app.projects.build_notifications(committee.current_opinion(project).meeting_id))
+    assert_undoable(app, lambda: app.projects.save_project(again))
+    old = app.projects.project(project)
+    assert (old.stage, format_project_state(old)) == (ProjectStage.CLOSED, "Présenté à nouveau")
+
+
+def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(
+    app: Application, committee: CommitteeSample
+) -> None:
+    project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()))
+    committee.open()
+    committee.vote(project)
+    current, at, notices = committee.current_opinion(project), committee.clock.now(), list[str]()
+    app.live_meeting.close_meeting(current.meeting_id)
+    app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+    app.minutes.correct_vote(
+        CorrectVote(
+            meeting_id=current.meeting_id,
+            resolution_id=current.resolution_id,
+            at=at,
+            counts=(GroupTally(tally=VoteTally(against_count=7)),),
+        )
+    )
+    assert ["une autre séance" in notice for notice in notices if "sans avis" in notice] == [True]
+    assert app.projects.project(project).stage is ProjectStage.READY

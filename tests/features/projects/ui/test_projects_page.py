@@ -1,0 +1,231 @@
+"""Projects and objectives in the window, by the keyboard."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.core.routes import (
+    ChartersRoute,
+    LabelRulesRoute,
+    LiveMeetingRoute,
+    MeetingsRoute,
+    ObjectivesRoute,
+    ProjectRoute,
+)
+from secretariat.features.dues.ui.shared.member_search_field import format_payer_label
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.decisions.rules import DecisionState
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.projects.rules import Opinion, ProjectStage
+from secretariat.features.projects.ui.page import ProjectsPage
+from secretariat.features.projects.ui.workflow_display import ProjectPageAction, choose_next_project_action
+from secretariat.features.search.rules import SearchGroup
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.table_view import RowTableView
+from tests.helpers.ui.project_forms import show_objectives, show_project
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.mark.usefixtures("no_stray_windows")
+def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    existing = next(row for row in app.projects.projects() if row.title.startswith("Réemploi"))
+    opened.go_to(MeetingsRoute())
+    settle(opened)
+    meetings = opened.current_page()
+    assert isinstance(meetings, MeetingsPage)
+    hands.click(meetings.list.projects)
+    page = opened.current_page()
+    assert isinstance(page, ProjectsPage)
+    assert opened.header.tab("meetings").isChecked()
+
+    def typed(*texts: str) -> None:
+        assert page.editor is not None
+        for key, text in zip(page.editor.form.fields, texts, strict=False):
+            hands.type(text, into=page.editor.form.fields[key].control)
+            if QApplication.activePopupWidget() is not None:
+                hands.press("Down", "Return")
+        hands.press("Ctrl+Return")
+        assert not page.is_editing, page.editor.form.get_raw_input()
+
+    def go_on(expected: str) -> None:
+        assert (page.view.main.text(), page.view.main.hasFocus()) == (expected, True)
+        hands.press("Space")
+
+    opened.new_record()
+    settle(opened)
+    typed("Hydra", existing.carrier, existing.call_title, "")
+    go_on("Déclarer recevable")
+    go_on("Désigner les rapporteurs")
+    typed(*(review.name for review in existing.reviews))
+    for marks in ("434352", "335443"):
+        go_on("Saisir les notes")
+        typed(*marks)
+    go_on("Inscrire au comité")
+    typed()
+    row = page.view.project
+    assert row is not None
+    assert row.current_opinion is not None
+    assert existing.current_opinion is not None
+    assert (row.title, row.closes_on, row.stage) == ("Hydra", existing.closes_on, ProjectStage.SCHEDULED)
+    assert (row.current_opinion.meeting_id, row.current_opinion.opinion) == (
+        existing.current_opinion.meeting_id,
+        Opinion.LABELLED,
+    )
+    hands.click(opened.header.tab("meetings"))
+    assert opened.current_page() is meetings
+
+
+def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> None:
+    messages: list[str] = []
+    opened.context.notify = lambda text, **_more: messages.append(text)  # type: ignore[method-assign]
+    for begins, ask, expected in (
+        ("Données", ProjectPageAction.MARKS, "recevable"),
+        ("Jumeau", ProjectPageAction.MARKS, "a voté"),
+        ("Place", ProjectPageAction.NEWS, "labellisé"),
+    ):
+        page = show_project(opened, begins)
+        page.run_project_action(ask)
+        assert (expected in messages.pop(), page.is_editing) == (True, False)
+
+
+def test_notifying_numbers_the_labels_and_opens_the_desk(opened: MainWindow, hands: SimulatedUser) -> None:
+    page = show_project(opened, "Jumeau")
+    assert page.view.main.text() == "Notifier"
+    hands.double_click(page.view.main)
+    settle(opened)
+    labels = [row.label for row in opened.context.opened.projects.projects() if row.label]
+    assert [(label.number or "")[-3:] for label in labels] == ["001", "002", "003"]
+    (readers,) = (table for table in opened.current_page().findChildren(RowTableView) if table.isVisible())
+    assert len(readers.shown_rows()) == 5
+
+
+def test_the_carrier_of_a_draft_is_found_again(opened: MainWindow, hands: SimulatedUser) -> None:
+    page = show_project(opened, "Données")
+    other = opened.context.opened.dues.payers()[0]
+    for is_again in (False, True):
+        page.edit_record()
+        settle(opened)
+        assert page.editor is not None
+        if not is_again:
+            page.editor.form.fields["carrier_id"].control.set_value(other.party_id)  # type: ignore[attr-defined]
+            page.editor.keep_draft()
+        assert page.editor.form.value("carrier_id") == other.party_id
+        page.leave_editor()
+
+
+def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(LabelRulesRoute())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, ProjectsPage)
+    assert page.editor is not None
+    for text, wrong in (("3,8", ("reserves_from",)), ("3,25", ())):
+        page.editor.form.focus("reserves_from")
+        hands.type(text)
+        hands.press("Ctrl+Return")
+        assert page.editor.form.invalid_keys() == wrong
+    assert opened.context.opened.projects.rules().grid.floors == (350, 325, 200)
+
+
+def test_an_action_is_written_under_its_objective_and_marked_done(opened: MainWindow, hands: SimulatedUser) -> None:
+    page = show_objectives(opened)
+    hands.press("Down")
+    opened.new_record()
+    settle(opened)
+    hands.type("Salon")
+    hands.press("Ctrl+Return")
+    row = page.table.current_row()
+    assert row is not None
+    assert (row.name, row.objective) == ("Salon", page.heading.title.whole_text())
+    page.set_action_state(row, DecisionState.DONE)
+    settle(opened)
+    assert "2 faites" in page.heading.subtitle.whole_text()
+    page.attach_report()
+    settle(opened)
+    assert "Où en sont nos objectifs" in opened.context.opened.history(limit=1)[0].label
+
+
+@pytest.mark.usefixtures("no_stray_windows")
+def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = show_project(opened, "Données")
+    opened.new_record()
+    settle(opened)
+    assert page.editor is not None
+    field = page.editor.form.fields["carrier_id"].control
+    hands.type("e", into=field)
+    hands.press("Down", "Down", "Tab")
+    (chosen,) = (payer for payer in opened.context.opened.dues.payers() if format_payer_label(payer) == field.text())
+    assert (page.editor.form.value("carrier_id"), page.editor.form.invalid_keys()) == (chosen.party_id, ())
+
+
+def test_the_search_finds_a_project_a_charter_and_an_action_and_goes_there(opened: MainWindow) -> None:
+    app = opened.context.opened
+    app.search.update_index()
+    existing = app.projects.projects()[0]
+    assert app.search.search_index(existing.title, group=SearchGroup.WORKS).results[0].route == ProjectRoute(
+        existing.id
+    )
+    assert any(
+        isinstance(answer.route, ChartersRoute)
+        for answer in app.search.search_index("charte", group=SearchGroup.WORKS).results
+    )
+    page = show_objectives(opened)
+    action = page.table.shown_rows()[-1]
+    opened.go_to(
+        next(
+            answer.route
+            for answer in app.search.search_index(action.name).results
+            if isinstance(answer.route, ObjectivesRoute)
+        )
+    )
+    settle(opened)
+    assert page.table.current_row() == action
+
+
+def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:
+    (row,) = (
+        row
+        for row in opened.context.opened.projects.projects()
+        if row.current_opinion and row.current_opinion.is_given and row.current_opinion.opinion is Opinion.ADJOURNED
+    )
+    assert row.current_opinion is not None
+    row = replace(row, opinions=(replace(row.current_opinion, mailing_id=1, notified_on=row.current_opinion.given_on),))
+    assert [choose_next_project_action(row, row.closes_on + timedelta(days=days)) for days in (0, 1)] == [
+        ProjectPageAction.SCHEDULE,
+        ProjectPageAction.AGAIN,
+    ]
+
+
+def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    meeting = next(
+        row.current_opinion.meeting_id
+        for row in app.projects.projects()
+        if row.current_opinion and row.current_opinion.is_awaited
+    )
+    noted = [elector.party_id for elector in app.live_meeting.detail(meeting).electors[1:]]
+    app.meetings.record_presences(
+        noted, RecordPresence(meeting_id=meeting, party_id=1, presence=AttendanceStatus.PRESENT)
+    )
+    opened.go_to(LiveMeetingRoute(meeting))
+    settle(opened)
+    page = opened.findChild(LiveMeetingPage)
+    assert page is not None
+    page.opening.check_in_button.setFocus()
+    hands.press("Return")
+    settle(opened)
+    assert app.live_meeting.snapshot(meeting).present.keys() == set(noted)
+    assert (page.opening.premarked_strip.isHidden(), page.opening.open.isEnabled()) == (True, True)
+    assert page.presence.check_in.isAncestorOf(opened.focusWidget())

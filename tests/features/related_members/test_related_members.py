@@ -1,0 +1,214 @@
+"""Ties between the voters of an assembly: facts with their sources, and no judgement."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import asdict
+from datetime import date, datetime, time
+from decimal import Decimal
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.features.association.commands import CreateAssociation, SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.dues.models import Payment
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.models import AttendeeMovement
+from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.members.commands import NewMemberData, SaveCategory
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.related_members.commands import SetRelatedMembersLimits
+from secretariat.features.related_members.rules import (
+    MemberRelationKind,
+    RelatedMembersLimits,
+    SharedMemberFact,
+    group_related_members,
+)
+from secretariat.features.related_members.service import AssemblyRequiredError
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.meetings_sample import prepare
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+HELD = datetime(2027, 6, 17, 18, 30, tzinfo=ZoneInfo("Europe/Paris"))
+
+
+def network(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tuple[list[int], int]:
+    """One member for each set of facts, and their assembly."""
+    app.association.create_association(CreateAssociation(name="Arvenne", city="Niort", email="a@arvenne.example"))
+    for name, value in {"max_proxies": 2, **rules}.items():
+        app.association.set_statute(
+            SetStatute(
+                meeting_kind=MeetingKind.ORDINARY,
+                name=name,
+                value=value,
+                article="art. 9",
+                effective_on=date(2020, 1, 1),
+            )
+        )
+    usual = {"category_id": app.members.save_category(SaveCategory(name="Entreprises")), "joined_on": date(2020, 3, 1)}
+    ids = app.members.add_members_in_bulk(
+        [NewMemberData(name=f"Firme {rank:03}", **usual | overrides) for rank, overrides in enumerate(facts)]
+    )
+    return list(ids), app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=HELD.date(), starts=time(18, 30), room="Siège")
+    )
+
+
+def give(app: Application, meeting: int, givers: list[int], holders: list[int]) -> None:
+    for giver, holder in zip(givers, holders, strict=False):
+        app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=giver, holder_id=holder, dated_on=app.today))
+
+
+def sit(app: Application, clock: FixedClock, meeting: int, present: list[int]) -> None:
+    clock.instant = HELD
+    with app.store.write("Came") as unit:
+        for party_id in present:
+            unit.add(
+                AttendeeMovement(meeting_id=meeting, party_id=party_id, rank=1, kind=MovementKind.ARRIVED, at=unit.now)
+            )
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Alix Renard"))
+
+
+def report_text(app: Application, meeting: int) -> str:
+    buffer = io.BytesIO()
+    app.related_members.print_findings(buffer, meeting)
+    (text,) = texts(buffer.getvalue())
+    return flat(text)
+
+
+def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_group_is_not(
+    app: Application, clock: FixedClock
+) -> None:
+    facts: list[dict[str, Any]] = [{"email": "x@a.example"}] * 5 + [{"email": "x@b.example"}] * 3 + [{}] * 161
+    late = [{"joined_on": date(2027, 3, 18)}, *[{"joined_on": date(2027, 3, 19)}] * 14]
+    ids, meeting = network(app, facts + late)
+    give(app, meeting, ids[100:108], [*ids[:5], *ids[:2], ids[5]])
+    assert [(group.proxies, group.votes) for group in app.related_members.findings(meeting).groups] == [(7, 12), (1, 4)]
+    sit(app, clock, meeting, ids[:88])
+    text = report_text(app, meeting)
+    for phrase in (
+        "Réservé au bureau.",
+        "Votants inscrits : 184 ; voix en séance, pouvoirs compris : 96.",
+        "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
+        "Même domaine de messagerie : a.example (d’après les fiches et les contacts)",
+        "14 votants sur 184 (7,6 %) ont été admis",
+        "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
+    ):
+        assert phrase in text
+    findings = app.related_members.findings(meeting)
+    assert (findings.groups[0].is_over_limit, findings.is_surge, findings.smaller_groups) == (True, True, 1)
+    assert not any(word in text for word in ("Groupe B", "b.example", "soupçon", "suspect"))
+
+
+def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(app: Application) -> None:
+    there = {"postcode": "79000", "city": "Niort"}
+    ids, meeting = network(
+        app,
+        [
+            {"siret": "91234567500017"},
+            {"siret": "91234567500025", "iban": "FR7699999000010001234567809"},
+            {"iban": "FR7699999000010001234567809"},
+            {},
+            {},
+            {},
+            {"street": "2, rue Haute", "email": "a@gmail.com", **there},
+            {"street": "2 rue haute", "email": "b@gmail.com", **there},
+            {"email": "a@arvenne.example"},
+            {"email": "b@arvenne.example"},
+        ],
+    )
+    with app.store.write("Group") as unit:
+        unit.get(Party, ids[4]).parent_id, unit.get(Party, ids[5]).parent_id = ids[3], ids[4]
+    findings = app.related_members.findings(meeting)
+    assert [(set(row.group.party_ids), [link.kind for link in row.group.links]) for row in findings.groups] == [
+        (set(ids[:3]), [MemberRelationKind.COMPANY, MemberRelationKind.PAYER]),
+        (set(ids[3:6]), [MemberRelationKind.PARENT]),
+    ]
+    assert [(link.kind, link.party_ids) for link in findings.weak_links] == [
+        (MemberRelationKind.ADDRESS, set(ids[6:8]))
+    ]
+    assert "1234567809" not in report_text(app, meeting).replace(" ", "")
+
+
+def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
+    sample = prepare(app)
+    abeille, tramontane, perdue = (sample.members[name] for name in ("Abeille", "Tramontane", "Perdue"))
+    with app.store.write("Ties") as unit:
+        for party in unit.session.query(Party):
+            party.email = party.street = ""
+        contacts = {contact.organisation_id: contact for contact in unit.session.query(Contact)}
+        contacts[tramontane].person_id = contacts[abeille].person_id
+        payment = unit.session.query(Payment).filter_by(party_id=perdue, amount=Decimal(300)).one()
+        payment.party_id = abeille
+    (row,) = app.related_members.findings(sample.meeting_id).groups
+    assert [(link.kind, link.display_text, link.party_ids) for link in row.group.links] == [
+        (MemberRelationKind.REPRESENTATIVE, "Claire Aubert", {abeille, tramontane}),
+        (MemberRelationKind.PAYER, "Abeille Data", {abeille, perdue}),
+    ]
+
+
+def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(app: Application) -> None:
+    ids, meeting = network(app, [{"joined_on": date(2027, 5, 2), "extra": {"sponsor": "Paul Roy"}}] * 5 + [{}] * 3)
+    give(app, meeting, ids[:3], [ids[7]] * 3)
+    text = report_text(app, meeting)
+    for phrase in (
+        "Paul Roy parraine 5 d’entre eux.",
+        "3 pouvoirs désignent Firme 007.",
+        "1 d’entre eux ne compte pas",
+    ):
+        assert phrase in text
+    assert app.related_members.findings(meeting).groups == ()
+    assert_undoable(
+        app,
+        lambda: app.related_members.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6)))),
+    )
+    assert "parraine" not in report_text(app, meeting)
+
+
+@pytest.mark.parametrize(("present", "is_reported"), [(11, True), (12, False)])
+def test_a_small_group_is_told_when_the_quorum_rests_on_it(
+    app: Application, clock: FixedClock, present: int, is_reported: bool
+) -> None:
+    ids, meeting = network(app, [{"email": "x@a.example"}] * 2 + [{}] * 18, quorum="1/2")
+    app.related_members.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(group_percent=50))))
+    sit(app, clock, meeting, ids[:present])
+    assert ("Sans ses voix, le quorum ne serait pas atteint." in report_text(app, meeting)) is is_reported
+
+
+def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Application) -> None:
+    _ids, meeting = network(app, [{}])
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    board = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD.date(), starts=time(9), body_id=body)
+    )
+    before = app.history()
+    assert "Aucun votant ne partage" in report_text(app, meeting)
+    assert app.history() == before
+    with pytest.raises(AssemblyRequiredError):
+        app.related_members.findings(board)
+    with pytest.raises(ValidationError) as refused:
+        SetRelatedMembersLimits(group_percent=0, newcomers_percent=101, days=None, sponsored=5, proxies=3)
+    assert set(refused.value.errors) == {"group_percent", "newcomers_percent", "days"}
+
+
+@given(st.lists(st.frozensets(st.integers(0, 15), min_size=2, max_size=3), max_size=8))
+def test_groups_never_overlap_and_each_link_lies_in_one(sets: list[frozenset[int]]) -> None:
+    groups, weak = group_related_members(
+        [SharedMemberFact(kind=MemberRelationKind.PAYER, display_text="", party_ids=party_ids) for party_ids in sets]
+    )
+    assert sum(len(group.party_ids) for group in groups) == len(frozenset().union(*sets))
+    assert weak == ()
+    assert all(sum(party_ids <= group.party_ids for group in groups) == 1 for party_ids in sets)

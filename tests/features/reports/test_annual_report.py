@@ -1,0 +1,603 @@
+"""The report of a year: what is counted, what is said of it, what freezing keeps."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator, Sequence
+from datetime import UTC, date, datetime, time
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import get_language, set_language
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import load_attachment_content
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.rules import EventKind, EventState, RegistrationState
+from secretariat.features.grants.models import Expense
+from secretariat.features.grants.report_figures import load_grant_year_figures
+from secretariat.features.grants.rules import ExpenseCategory
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import parse_report_year
+from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
+from secretariat.features.members.models import Consent
+from secretariat.features.members.rules import Purpose, State
+from secretariat.features.press.release_figures import load_press_release_figures
+from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.commands import SaveReportSentence
+from secretariat.features.reports.models import ReportVersion
+from secretariat.features.reports.mutations import ReportFrozenError
+from secretariat.features.reports.rows import AnnualReport
+from secretariat.features.reports.rules import ReportCard
+from secretariat.features.reports.service import api
+from secretariat.features.reports.text.suggested_sentences import has_outdated_numbers
+from secretariat.features.tasks.models import Note
+from secretariat.features.tasks.rules import NoteKind
+from tests.helpers.backdating import on_day
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.meetings_sample import build_assembly
+from tests.helpers.services.privacy_sample import find_person
+from tests.helpers.statutes import record_usual_statutes
+
+pytestmark = pytest.mark.both_databases
+
+LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
+TODAY = date(2027, 6, 1)
+PRESENT = RegistrationState.PRESENT
+
+
+@pytest.fixture(autouse=True)
+def _french() -> Iterator[None]:
+    former = get_language()
+    set_language("fr")
+    yield
+    set_language(former)
+
+
+def create_with_members(
+    app: Application, *members: dict[str, Any], entered_on: date = LONG_AGO, **settings: Any
+) -> list[int]:
+    app.association.create_association(
+        CreateAssociation(
+            name="Arvenne Numérique",
+            street="8, place des Ateliers",
+            postcode="79000",
+            city="Niort",
+            departements=("16", "17", "79", "86"),
+            **settings,
+        )
+    )
+    category = app.members.save_category(SaveCategory(name="Entreprises"))
+    usual = {"category_id": category, "joined_on": LONG_AGO, "street": "1, rue Haute", "postcode": "79000", "city": "X"}
+    with on_day(app, entered_on):
+        return app.members.add_members_in_bulk(
+            [NewMemberData(**{"name": f"Firme {rank}", **usual, **overrides}) for rank, overrides in enumerate(members)]
+        )
+
+
+def person(name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any) -> BulkRegistration:
+    return BulkRegistration(name=name, organisation_id=firm, state=state, registered_at=THEN, **more)
+
+
+def hold(
+    app: Application,
+    on: date,
+    people: Sequence[BulkRegistration],
+    kind: EventKind = EventKind.WEBINAR,
+    state: EventState = EventState.OPEN,
+) -> int:
+    details = EventFields(title=f"Le {on}", kind=kind, starts_on=on, starts=time(9), ends_on=on, ends=time(10))
+    return app.events.add_events_in_bulk([BulkEvent(details=details, state=state, registrations=tuple(people))])[0]
+
+
+def figure_text(report: AnnualReport, key: str) -> str:
+    figure = report.get(key)
+    assert figure is not None
+    return collapse_spaces(reports_text.format_figure_value(report, figure))
+
+
+def sentence(report: AnnualReport, card: ReportCard) -> str:
+    return collapse_spaces(report.sentences[card].text)
+
+
+@pytest.fixture
+def firms(app: Application) -> list[int]:
+    """Abeille came to a webinar and a club in 2026; in 2025 to two clubs, with Brume. Mona Roy is a sole trader."""
+    party_ids = create_with_members(
+        app,
+        {"name": "Abeille", "headcount": 12, "headcount_on": LONG_AGO},
+        {"name": "Brume", "postcode": "86000"},
+        {"name": "Mona Roy", "legal_form": "EI"},
+    )
+    abeille, brume, mona = party_ids
+    hold(app, date(2026, 3, 5), [person("Ana", abeille), person("Bob", abeille), person("Mona", mona), person("Gil")])
+    hold(app, date(2026, 9, 5), [person("Ana", abeille)], EventKind.CLUB)
+    hold(app, date(2025, 3, 5), [person("Ana", abeille), person("Gil")])
+    for month in (4, 10):
+        hold(app, date(2025, month, 5), [person("Ana", abeille), person("Cy", brume)], EventKind.CLUB)
+    return party_ids
+
+
+def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
+    """TV-NET-01."""
+    postcodes = ["79000"] * 71 + ["86000"] * 52 + ["17000"] * 34 + ["16000"] * 27
+    stay = [
+        {"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO}
+        for rank, code in enumerate(postcodes)
+    ]
+    gone = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
+    create_with_members(app, *stay, *[gone] * 15, entered_on=TODAY)
+    hold(
+        app,
+        date(2026, 3, 5),
+        [person(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT) for rank in range(3274)],
+    )
+    report = app.reports.report(2026)
+    keys = ("first_members", "left", "joined", "members", "balance", "loyalty", "presence")
+    assert [figure_text(report, key) for key in keys] == ["176", "15", "23", "184", "+ 8", "91,5 %", "80 %"]
+    parts = reports_text.format_secondary_values(ReportCard.PLACES, report.get_card_figures(ReportCard.PLACES))
+    assert [*map(collapse_spaces, parts)] == ["38,6 %", "28,2 %", "18,5 %", "14,7 %"]
+    assert sentence(report, ReportCard.MEMBERS) == "En 2026, le réseau a réuni 184 adhérents, 8 de plus qu’en 2025."
+
+
+def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
+    """TV-ACT-01."""
+    firms = (("79000", 12), ("86000", 0), ("16000", None), ("79000", 250), ("75011", 5))
+    create_with_members(app, *({"postcode": code, "headcount": jobs, "headcount_on": LONG_AGO} for code, jobs in firms))
+    report = app.reports.report(2026)
+    assert [report.value(key) for key in ("members", "jobs", "jobs_known", "areas")] == [5, 267, 4, 3]
+    figures_by_area = {
+        area: (
+            report.value(f"place:{area}"),
+            *((figure.value, figure.aside) for figure in [report.get(f"job:{area}")] if figure),
+        )
+        for area in ("79", "86", "16", "outside", "17")
+    }
+    assert figures_by_area == {
+        "79": (2, (262, 2)),
+        "86": (1, (0, 1)),
+        "16": (1, (0, 0)),
+        "outside": (1, (5, 1)),
+        "17": (0, (0, 0)),
+    }
+    app.reports.set_options(2026, counts_managers=True)
+    assert app.reports.report(2026).value("jobs") == 268
+
+
+def test_a_headcount_counts_only_from_its_date(app: Application) -> None:
+    early, _late = create_with_members(
+        app, {"headcount": 10, "headcount_on": LONG_AGO}, {"headcount": 3, "headcount_on": date(2027, 3, 1)}
+    )
+    app.members.set_headcount(SetHeadcount(party_id=early, count=99, counted_on=date(2027, 1, 1)))
+    assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [10, 102]
+    jobs = app.reports.report(2027).get("jobs")
+    assert jobs is not None
+    assert jobs.before is None, "a headcount that was missing last year is not growth"
+
+
+def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) -> None:
+    paused, left, applied = create_with_members(
+        app, {}, {}, {"state": State.CANDIDATE, "joined_on": None, "state_since": LONG_AGO}
+    )
+    for party, state, since in (
+        (paused, State.SUSPENDED, date(2025, 11, 1)),
+        (paused, State.ACTIVE, date(2026, 2, 1)),
+        (left, State.RESIGNED, date(2027, 1, 1)),
+        (applied, State.RESIGNED, date(2027, 2, 1)),
+    ):
+        app.members.change_state(ChangeState(party_id=party, state=state, since=since, decided_by="CA", reason="Dit"))
+    lines = app.reports.detail(2027).lines
+    assert [[line.lead_id for line in lines[f"year:{year}"]] for year in (2025, 2026, 2027)] == [
+        [left],
+        [paused, left],
+        [paused],
+    ]
+    assert [line.lead_id for line in lines["left"]] == [left]
+
+
+def test_only_who_came_to_what_was_held_is_counted(app: Application, firms: list[int]) -> None:
+    for state in (EventState.CANCELLED, EventState.DRAFT, EventState.POSTPONED):
+        hold(app, date(2027, 2, 2), [person("Ana", firms[0])], state=state)
+    hold(app, date(2027, 6, 2), [person("Ana", firms[0])])
+    twice = [person("Mona", person_id=firms[2]), person("Mona R.", person_id=firms[2])]
+    hold(app, date(2027, 2, 3), [*twice, *(person(f"X {state}", firms[1], state) for state in RegistrationState)])
+    report = app.reports.report(2027)
+    assert [report.value(key) for key in ("events", "participations", f"firm:{firms[2]}")] == [1, 2, 1]
+    assert figure_text(report, "presence") == "28,6 %"
+
+
+def test_who_was_no_member_on_the_day_is_a_guest(app: Application) -> None:
+    (late,) = create_with_members(app, {"joined_on": date(2026, 6, 1)})
+    for day in (date(2026, 5, 31), date(2026, 6, 1)):
+        hold(app, day, [person("Ana", late)])
+    areas = app.reports.report(2026).get_card_figures(ReportCard.AREAS)
+    assert {figure.name: figure.value for figure in areas} == {"Deux-Sèvres": 1, "Invités": 1}
+
+
+def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, firms: list[int]) -> None:
+    report = app.reports.report(2026)
+    assert sentence(report, ReportCard.KINDS) == (
+        "Les webinaires gagnent 2 participations ; les clubs perdent 3 participations pour une rencontre de moins."
+    )
+    assert (
+        sentence(report, ReportCard.AREAS)
+        == "Plus forte hausse : Deux-Sèvres, avec 1 participation de plus qu’en 2025."
+    )
+    assert sentence(report, ReportCard.COMERS) == "1 adhérent n’est jamais venu ; il y en avait 1 en 2025."
+    assert {
+        figure.name: reports_text.format_figure_change(figure) for figure in report.get_card_figures(ReportCard.FIRMS)
+    }["Mona Roy"] == "nouveau"
+
+
+def test_a_year_that_runs_is_compared_with_the_same_days_and_a_first_one_with_none(
+    app: Application, firms: list[int]
+) -> None:
+    running, first = app.reports.report(2027), app.reports.report(2025)
+    assert reports_text.format_report_period_name(running) == "2027 jusqu’au 1er juin"
+    assert [
+        (figure.value, figure.before) for figure in running.get_card_figures(ReportCard.HEAD) if figure.key == "events"
+    ] == [(0, 1)]
+    assert {
+        (figure.before, reports_text.format_figure_change(figure))
+        for figure in first.get_card_figures(ReportCard.KINDS)
+    } == {(None, "")}
+    assert [figure.before for figure in app.reports.report(2027, compared_year=2025).get_card_figures(ReportCard.HEAD)][
+        2
+    ] == 2
+
+
+def test_the_year_is_the_associations_own(app: Application) -> None:
+    create_with_members(app, {}, year_kind=MembershipYearKind.FIXED, year_start_month=9)
+    for day in (date(2025, 8, 31), date(2025, 9, 1), date(2026, 8, 31)):
+        hold(app, day, [])
+    report = app.reports.report(2025)
+    assert (report.label, report.value("events"), report.get_card_figures(ReportCard.MONTHS)[0].name) == (
+        "2025-2026",
+        2,
+        "Septembre",
+    )
+    assert app.reports.reporting_year() == 2026
+
+
+def test_a_sentence_is_corrected_and_proposed_again(app: Application, firms: list[int]) -> None:
+    proposed = app.reports.report(2026).sentences[ReportCard.AREAS]
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text=" Depuis\nl’antenne. "))
+    assert app.reports.report(2026).sentences[ReportCard.AREAS] == ("Depuis l’antenne.", True)
+    app.reports.reset_sentence(2026, ReportCard.AREAS)
+    assert app.reports.report(2026).sentences[ReportCard.AREAS] == proposed
+    with pytest.raises(UserError, match="raccourcissez"):
+        SaveReportSentence(year=2026, card=ReportCard.AREAS, text="a" * 601)
+
+
+def test_what_is_frozen_never_moves_and_tells_what_changed_since(app: Application, firms: list[int]) -> None:
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text="Depuis l’antenne."))
+    draft = app.reports.report(2026)
+    app.reports.freeze(2026)
+    frozen = app.reports.detail(2026)
+    assert (frozen.report.figures, frozen.report.sentences, frozen.changed) == (draft.figures, draft.sentences, ())
+    app.members.set_headcount(SetHeadcount(party_id=firms[0], count=13, counted_on=date(2026, 1, 1)))
+    assert app.reports.detail(2026).changed == ("jobs", "job:79")
+    app.events.cancel_event(frozen.lines["events"][0].lead_id or 0)
+    later = app.reports.detail(2026)
+    assert (later.report, later.today.value("events")) == (frozen.report, 1)
+    assert app.reports.start_new_version(2026) == 2
+    second = app.reports.report(2026)
+    assert (second.value("jobs"), second.frozen_on, sentence(second, ReportCard.AREAS)) == (
+        13,
+        None,
+        "Depuis l’antenne.",
+    )
+    assert app.reports.report(2026, number=1) == frozen.report
+    with app.store.read() as unit:
+        assert (api.load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
+        assert api.render_frozen_report(unit.session, 2025) is None
+        assert api.compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
+
+
+def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
+    reports = app.reports
+    board = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
+    for message, call in (
+        ("n’a pas commencé", lambda: reports.detail(2028)),
+        ("n’a pas commencé", lambda: reports.freeze(2028)),
+        ("une précédente", lambda: reports.detail(2026, compared_year=2026)),
+        ("est un brouillon", lambda: reports.start_new_version(2026)),
+        ("ordinaire", lambda: reports.attach_to_assembly(2026, board)),
+    ):
+        with pytest.raises(UserError, match=message):
+            call()
+    with pytest.raises(NotFoundError):
+        reports.detail(2026, number=2)
+    reports.freeze(2026)
+    for change in (
+        lambda: reports.freeze(2026),
+        lambda: reports.set_options(2026, names_firms=True),
+        lambda: reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.KINDS, text="Non.")),
+        lambda: reports.reset_sentence(2026, ReportCard.KINDS),
+    ):
+        with pytest.raises(ReportFrozenError):
+            change()
+
+
+def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: Application, firms: list[int]) -> None:
+    meeting = app.meetings.save_meeting(build_assembly())
+    app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport d’activité"))
+    for _click in range(2):
+        app.reports.attach_to_assembly(2026, meeting)
+    (document,) = app.meetings.detail(meeting).documents
+    with app.store.read() as unit:
+        text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 1))
+    assert "Assemblée du 17 juin 2027" in text
+    assert "Chiffres figés le 1er juin 2027." in text
+    app.undo()
+    assert (app.meetings.detail(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
+
+
+def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int, of: str = "") -> None:
+    record_usual_statutes(app)
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=f"Rapport d’activité {of}", ballot="open"))
+    (resolution,) = app.voting.create_resolutions_from_agenda(meeting)
+    app.meetings.convene(meeting, on=date(2027, 5, 20))
+    clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
+    for firm in firms:
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=firm))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chair_id=firms[0], chaired_by="Ana"))
+    app.voting.open_vote(resolution)
+    vote_all_for(app, resolution)
+    app.voting.proclaim(resolution)
+
+
+@pytest.mark.parametrize("is_joined", [False, True])
+def test_the_vote_of_the_assembly_freezes_what_it_heard(
+    app: Application, clock: FixedClock, firms: list[int], is_joined: bool
+) -> None:
+    meeting = app.meetings.save_meeting(build_assembly())
+    if is_joined:
+        app.reports.attach_to_assembly(2026, meeting)
+        app.reports.start_new_version(2026)
+    adopt(app, clock, firms, meeting)
+    approved = app.reports.report(2026, number=1)
+    assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1 if is_joined else 17))
+    assert app.reports.report(2026).number == 1 + is_joined
+    hold(app, date(2026, 4, 4), [person("Ana", firms[0])])
+    assert app.reports.report(2026, number=1) == approved
+    if not is_joined:
+        with pytest.raises(UserError, match="déjà approuvée"):
+            app.reports.attach_to_assembly(2026, meeting)
+
+
+@pytest.mark.parametrize("is_other_joined", [False, True])
+def test_an_assembly_that_hears_the_running_year_approves_no_other(
+    app: Application, clock: FixedClock, firms: list[int], is_other_joined: bool
+) -> None:
+    meeting = app.meetings.save_meeting(build_assembly())
+    hold(app, date(2027, 4, 4), [person("Ana", firms[0])])
+    if is_other_joined:
+        app.reports.attach_to_assembly(2026, meeting)
+    adopt(app, clock, firms, meeting, "2027")
+    assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [None, date(2027, 6, 17)]
+    assert app.reports.reporting_year(meeting) == 2027
+
+
+def test_a_report_keeps_the_assembly_that_approved_it(app: Application, clock: FixedClock, firms: list[int]) -> None:
+    app.reports.freeze(2026)
+    with app.store.write("Approved") as unit:
+        unit.get(ReportVersion, 1).approved_on = date(2027, 2, 1)
+    adopt(app, clock, firms, app.meetings.save_meeting(build_assembly()))
+    assert app.reports.report(2026).approved_on == date(2027, 2, 1)
+
+
+@pytest.mark.parametrize(
+    ("title", "month", "year"),
+    [
+        ("Rapport", 1, None),
+        ("Rapport 2027", 1, 2027),
+        ("Rapport 2026 et projets 2027", 1, 2026),
+        ("Rapport et perspectives 2027", 1, None),
+        ("Rapport moral et rapport d’activité 2027", 1, 2027),
+        ("Rapport 2027", 9, 2026),
+        ("Rapport 2026", 9, 2026),
+        ("Rapport 2027-2028", 9, 2027),
+        ("Rapport 2027/28", 9, 2027),
+    ],
+)
+def test_the_title_of_an_item_names_its_year(title: str, month: int, year: int | None) -> None:
+    assert parse_report_year(title, date(2026, month, 1)) == year
+
+
+def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Application, firms: list[int]) -> None:
+    def printed() -> bytes:
+        app.reports.write_pdf(app.reports.report(2026), pdf := io.BytesIO())
+        return pdf.getvalue()
+
+    assert not any(name in extract_pdf_text(printed()) for name in ("Abeille", "Mona", "Ana "))
+    app.reports.set_options(2026, names_firms=True)
+    app.reports.freeze(2026)
+    assert ["Abeille" in extract_pdf_text(pdf := printed()), "Mona" in extract_pdf_text(pdf)] == [True, False]
+    assert read_tagged_elements(pdf)
+    assert [figure.name for figure in app.reports.report(2026).get_card_figures(ReportCard.FIRMS)] == [
+        "Abeille",
+        "Mona Roy",
+        "Brume",
+    ]
+
+
+def test_the_portrait_is_one_page_however_much_there_is_to_say(app: Application) -> None:
+    (firm,) = create_with_members(app, {"domains": ("Audit",)}, purpose="Réunir les entreprises du numérique. " * 50)
+    hold(app, date(2026, 3, 5), [person("Ana", firm)])
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.MEMBERS, text="Un réseau. " * 50))
+    assert app.reports.write_portrait(app.reports.report(2026), pdf := io.BytesIO()) == 1
+    assert "Le réseau en 2026" in extract_pdf_text(pdf.getvalue())
+    assert read_tagged_elements(pdf.getvalue())
+
+
+def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
+    app: Application, firms: list[int], tmp_path: Path
+) -> None:
+    app.reports.write_workbook(app.reports.report(2026), tmp_path / "bilan.xlsx")
+    book = CalamineWorkbook.from_path(tmp_path / "bilan.xlsx")
+    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type").to_python()]
+    assert kinds[1:] == [("Webinaires", 4, 2, 100), ("Clubs", 1, 4, -75)]
+    rows = book.get_sheet_by_name("Données").to_python()[1:]
+    assert [(row[0], row[3], *row[5:]) for row in rows[2:4]] == [
+        (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"),
+        (date(2026, 3, 5), "Gil", "", "Invités"),
+    ]
+    assert len(rows) == 5
+    assert all(book.get_sheet_by_index(0).to_python()[0])
+
+
+def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: FixedClock, firms: list[int]) -> None:
+    now, clock.instant = clock.instant, datetime(2026, 6, 1, 10, tzinfo=UTC)
+    app.reports.freeze(2026)
+    clock.instant = now
+    with app.store.read() as unit:
+        assert (api.load_frozen_headlines(unit.session, 2026), api.render_frozen_report(unit.session, 2026)) == (
+            None,
+            None,
+        )
+    meeting = app.meetings.save_meeting(build_assembly())
+    with pytest.raises(UserError, match="Refaire le bilan"):
+        app.reports.attach_to_assembly(2026, meeting)
+    adopt(app, clock, firms, meeting)
+    part, whole = app.reports.report(2026, number=1), app.reports.report(2026)
+    assert [(report.value("events"), report.meeting_id) for report in (part, whole)] == [(1, None), (2, meeting)]
+    assert whole.approved_on == date(2027, 6, 17)
+
+
+def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Application, firms: list[int]) -> None:
+    app.reports.freeze(2025)
+    assert "2025" not in reports_text.format_report_status(app.reports.report(2026))
+    app.members.set_headcount(SetHeadcount(party_id=firms[0], count=20, counted_on=date(2025, 1, 1)))
+    app.reports.freeze(2026)
+    assert collapse_spaces(reports_text.format_report_status(app.reports.report(2026))).endswith(
+        "L’année 2025 est recomptée ici ; son rapport figé donnait : emplois représentés 12."
+    )
+
+
+def test_a_firm_that_took_back_its_leave_is_not_named(app: Application, firms: list[int]) -> None:
+    with app.store.write("Sample") as unit:
+        unit.add(Consent(party_id=firms[0], purpose=Purpose.PUBLICATION, given_on=LONG_AGO, withdrawn_on=LONG_AGO))
+    app.reports.set_options(2025, names_firms=True)
+    app.reports.write_pdf(app.reports.report(2025), pdf := io.BytesIO())
+    assert [name in extract_pdf_text(pdf.getvalue()) for name in ("Abeille", "Brume")] == [False, True]
+
+
+def test_guests_who_were_made_anonymous_are_still_several(app: Application, firms: list[int]) -> None:
+    before = app.reports.report(2026).value("people")
+    app.anonymise([find_person(app, name).id for name in ("Gil", "Bob")])
+    assert app.reports.report(2026).value("people") == before
+
+
+def test_a_funder_is_told_as_many_members_who_came_as_the_report_tells(app: Application) -> None:
+    party_ids = create_with_members(
+        app, {}, {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
+    )
+    hold(app, date(2026, 3, 5), [person(f"P{party_id}", party_id) for party_id in party_ids])
+    with app.store.read() as unit:
+        _is_frozen, figures = load_grant_year_figures(unit.session, 2026, app.store.clock.now())
+    assert figures["came"] == app.reports.report(2026).value("came") == 1
+
+
+def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app: Application, firms: list[int]) -> None:
+    own = sentence(app.reports.report(2026), ReportCard.AUDIENCE) + " Merci aux 3 bénévoles."
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text=own))
+    assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
+    hold(app, date(2026, 11, 5), [person("Zoé")])
+    assert has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text="Merci aux 3 bénévoles."))
+    assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
+
+
+def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, firms: list[int]) -> None:
+    met, midnight = NoteKind.APPOINTMENT, datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
+    with app.store.write("Sample") as unit:
+        for rank, kind, at in ((0, met, midnight), (0, met, midnight), (1, NoteKind.CALL, midnight), (1, met, THEN)):
+            unit.add(Note(party_id=firms[rank], kind=kind, at=at, text="Vu"))
+    detail = app.reports.detail(2026)
+    assert [(line.lead_id, line.amount) for line in detail.lines["helped"]] == [(firms[0], 2)]
+    assert [(figure.value, figure.before) for figure in detail.report.figures if figure.key == "helped"] == [(1, 1)]
+
+
+@pytest.mark.usefixtures("firms")
+def test_the_budget_is_told_of_a_whole_year_only(app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        for year in (2026, 2026, 2027):
+            unit.add(Expense(label="Loyer", year=year, nature=ExpenseCategory.RENTS, paid=Decimal(600)))
+    assert (app.reports.report(2026).value("budget"), app.reports.report(2027).get("budget")) == (120_000, None)
+
+
+@pytest.mark.parametrize("joined_on", [None, LONG_AGO])
+def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on: date | None, tmp_path: Path) -> None:
+    create_with_members(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
+    report = app.reports.report(2026)
+    assert report.figures == ()
+    for write in (app.reports.write_pdf, app.reports.write_portrait):
+        assert write(report, pdf := io.BytesIO()) == 1
+        assert "Le fichier ne contient aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
+    app.reports.write_workbook(report, tmp_path / "bilan.xlsx")
+    assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Phrases"]
+    with pytest.raises(UserError, match="aucun chiffre"):
+        app.reports.attach_to_assembly(2026, app.meetings.save_meeting(build_assembly()))
+
+
+def test_the_first_year_of_a_file_shows_only_what_was_entered(app: Application) -> None:
+    create_with_members(
+        app, {"headcount": 12, "headcount_on": TODAY}, {"joined_on": date(2027, 2, 1)}, entered_on=TODAY
+    )
+    report = app.reports.report(2027)
+    totals = {figure.key: figure.value for figure in report.figures if not figure.name}
+    assert totals == {"members": 2, "jobs": 12, "joined": 1, "jobs_known": 1, "areas": 1}
+    app.reports.write_pdf(report, pdf := io.BytesIO())
+    assert "2026" not in extract_pdf_text(pdf.getvalue())
+
+
+def test_loyalty_begins_with_the_first_whole_year_of_the_file(app: Application) -> None:
+    leaver, _stayer = create_with_members(app, {}, {}, entered_on=date(2026, 10, 1))
+    app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2026, 11, 1)))
+    first, second = app.reports.report(2026), app.reports.report(2027)
+    assert (first.get("loyalty"), first.value("left"), figure_text(second, "loyalty")) == (None, 1, "100 %")
+    assert [figure.name for figure in second.get_card_figures(ReportCard.YEARS)] == ["2026", "2027"]
+
+
+def test_one_old_departure_does_not_make_later_years_known(app: Application) -> None:
+    create_with_members(app, {}, {"state": State.RESIGNED, "left_on": date(2021, 7, 1)}, entered_on=TODAY)
+    assert app.reports.report(2026).figures == ()
+
+
+def test_a_member_without_a_joining_date_counts_from_the_day_of_entry(app: Application) -> None:
+    create_with_members(app, {})
+    category = app.members.save_category(SaveCategory(name="Écoles"))
+    app.members.add_members_in_bulk([NewMemberData(name="Lycée", category_id=category, joined_on=None)])
+    assert [app.reports.report(year).value("members") for year in (2026, 2027)] == [1, 2]
+
+
+def test_a_report_without_headcounts_does_not_mention_firms_or_jobs(app: Application) -> None:
+    create_with_members(app, {}, {})
+    app.reports.write_pdf(app.reports.report(2027), pdf := io.BytesIO())
+    text = extract_pdf_text(pdf.getvalue()).lower()
+    assert [word for word in ("les entreprises", "emploi", "effectif") if word in text] == []
+
+
+def test_events_entered_for_an_earlier_year_do_not_make_its_members_known(app: Application) -> None:
+    visitor, _absent = create_with_members(app, {}, {}, entered_on=TODAY)
+    hold(app, date(2026, 3, 5), [person("Ana", visitor)])
+    app.reports.freeze(2026)
+    report = app.reports.report(2026)
+    assert [
+        figure.key for figure in report.get_card_figures(ReportCard.HEAD) + report.get_card_figures(ReportCard.COMERS)
+    ] == ["events", "participations"]
+    with app.store.read() as unit:
+        assert load_press_release_figures(unit.session, app.clock.now())[1] is None
+        assert load_grant_year_figures(unit.session, 2026, app.clock.now())[1]["came"] == 1

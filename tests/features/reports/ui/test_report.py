@@ -1,0 +1,154 @@
+"""« Le bilan » in the window, by the keyboard."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QMenu
+
+from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.routes import HomeRoute, MeetingRoute, YearReportRoute
+from secretariat.features.events.ui.page import EventsPage
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.reports.commands import SaveReportSentence
+from secretariat.features.reports.rules import ReportCard
+from secretariat.features.reports.ui.page import ReportPage
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.screens import assembly, get_app
+from tests.helpers.ui.screens_steps import walk
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown, settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+def shown(window: MainWindow) -> ReportPage:
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ReportPage)
+    return page
+
+
+@pytest.fixture
+def page(opened: MainWindow) -> ReportPage:
+    opened.go_to(YearReportRoute())
+    return shown(opened)
+
+
+def choose(menu: QMenu, prefix: str) -> None:
+    next(action for action in menu.actions() if action.text().startswith(prefix)).trigger()
+    menu.deleteLater()
+
+
+def test_it_is_reached_from_the_first_page_and_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(HomeRoute())
+    settle(opened)
+    opened.current_page().figures.report.click()  # type: ignore[attr-defined]
+    assert shown(opened).detail is not None
+    app = get_app(opened)
+    held = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
+    opened.go_to(MeetingRoute(held.id))
+    settle(opened)
+    item = next(row for row in app.meetings.detail(held.id).agenda if row.subject is AgendaSubject.ACTIVITY)
+    choose(opened.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le bilan")  # type: ignore[attr-defined]
+    head = shown(opened).head
+    assert (head.title.text(), head.pill.text.split()[0]) == (f"Bilan {held.held_on.year - 1}", "Approuvé")
+
+
+def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
+    opened: MainWindow, page: ReportPage, hands: SimulatedUser
+) -> None:
+    assert page.detail is not None
+    kinds, lines = page.detail.report.get_card_figures(ReportCard.KINDS), page.cards.cards[ReportCard.KINDS].lines
+    hands.press(*["Tab"] * 6, "Return", "Down")
+    assert (page.key, lines.hasFocus()) == (kinds[1].key, True)
+    assert page.panel.table is not None
+    assert sum(row.value for row in page.panel.table.shown_rows()) == kinds[1].value
+    hands.press("Return", "Esc")
+    assert (page.panel.isVisible(), lines.hasFocus()) == (False, True)
+    hands.press("Return", "Return", "Return")
+    assert isinstance(opened.current_page(), EventsPage)
+
+
+def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, hands: SimulatedUser) -> None:
+    card = page.cards.cards[ReportCard.KINDS]
+    proposed = card.sentence.text_label.text()
+    card.lines.setFocus()
+    hands.press("F2", "Ctrl+A")
+    hands.type("Oui")
+    hands.press("Return", "F2")
+    hands.type(" non")
+    hands.press("Esc")
+    assert (card.sentence.text_label.text(), card.sentence.pencil.hasFocus()) == ("Oui", True)
+    hands.press("F2")
+    card.sentence.field.text.setPlainText("a" * 601)
+    hands.press("Return")
+    assert card.sentence.field.foot.isVisible()
+    card.sentence.field.text.setPlainText("Oui !")
+    hands.click(page.cards.tiles["jobs"])
+    assert page.detail is not None
+    assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui !", True)
+    card.sentence.start_editing()
+    hands.type("!")
+    theirs = SaveReportSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
+    page.context.opened.reports.save_sentence(theirs)
+    hands.press("Return")
+    hands.click(page.cards.tiles["jobs"])
+    assert (card.sentence.text_label.text(), card.sentence.field.foot.isVisible()) == ("De Basile", True)
+    card.sentence.start_editing()
+    hands.press("Return")
+    assert card.sentence.text_label.text() == "Oui !!"
+    card.sentence.start_editing()
+    hands.press("Tab", "Space")
+    assert card.sentence.text_label.text() == proposed
+
+
+def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
+    opened: MainWindow, page: ReportPage, hands: SimulatedUser
+) -> None:
+    app, head = get_app(opened), page.head
+    opened.context.ask = lambda *_question, **_options: True
+    hands.double_click(head.attach_button)
+    assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Figé", False)
+    assert [document.title for document in app.meetings.detail(assembly(app)).documents if document.digest] == [
+        "Rapport d’activité"
+    ]
+    assert page.detail is not None
+    events = page.cards.tiles["events"].figure.whole_text()
+    app.events.cancel_event(page.detail.lines["events"][0].lead_id or 0)
+    hands.wait()
+    assert page.cards.tiles["events"].figure.whole_text() == events
+    hands.click(head.changed)
+    opened.resize(911, 512)
+    walk(opened)
+    hands.click(page.cards.tiles["events"])
+    assert f"{int(events) - 1}." in page.panel.today.text()
+    choose(page.build_more_menu(page.detail), "Refaire le bilan")
+    hands.wait()
+    assert (head.pill.text, page.cards.tiles["events"].figure.whole_text()) == ("Brouillon", str(int(events) - 1))
+    walk(opened)
+    choose(page.build_years_menu(page.detail), "Version 1")
+    hands.wait()
+    assert page.cards.tiles["events"].figure.whole_text() == events
+
+
+def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
+    opened: MainWindow, page: ReportPage, tmp_path: Path
+) -> None:
+    opened.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
+    page.head.excel.click()
+    page.show_portrait()
+    settle(opened)
+    preview_shown().reject()
+    assert (tmp_path / "bilan.xlsx").is_file()
+    page.show_year(get_app(opened).today.year - 6)
+    settle(opened)
+    assert page.cards.empty.isVisible()
+    assert {tile.figure.whole_text() for tile in page.cards.tiles.values()} == {NOTHING}
+    page.show_year(get_app(opened).today.year - 1)
+    settle(opened)
+    page.cards.cards[ReportCard.COMERS].link.click()
+    settle(opened)
+    assert isinstance(opened.current_page(), MailComposerPage)

@@ -1,0 +1,103 @@
+"""How a question is understood, and what is shown of a text that answers it."""
+
+from __future__ import annotations
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.core.i18n import set_language
+from secretariat.features.search.rules.excerpts import (
+    build_excerpt,
+    highlight_matches,
+    iter_plain_paragraphs,
+    split_sentences,
+)
+from secretariat.features.search.rules.query_parser import parse_search_query
+from secretariat.features.search.rules.tokens_and_word_variants import generate_typos, generate_word_forms, tokenize
+
+
+@pytest.fixture(autouse=True)
+def _french() -> None:
+    set_language("fr")
+
+
+def shown(text: str, typed: str) -> list[str]:
+    return [text[start:end] for start, end in highlight_matches(text, parse_search_query(typed)).marks]
+
+
+def test_figures_that_stand_apart_are_one_word() -> None:
+    text = "L’Œuvre doit 4\u202f200,00\u00a0€ et 12,50 € : 06 39 98 12 01 ou +33 5 36 49 77 10, en 2027 12 fois"
+    assert " ".join(tokenize(text)) == "l oeuvre doit 4200 et 12c50 0639981201 ou 0536497710 en 2027 12 fois"
+
+
+@pytest.mark.parametrize("family", ["relance relancer relances relancees", "local locaux", "vote voter votants"])
+def test_a_word_has_the_endings_of_its_family(family: str) -> None:
+    assert all(set(family.split()) <= generate_word_forms(word) for word in family.split())
+    assert "votre" not in generate_word_forms("vote")
+
+
+@pytest.mark.parametrize("typed", ["tramontagne", "tramontne", "tramontame", "tramnotane"])
+def test_a_deposit_slip_is_one_letter(typed: str) -> None:
+    assert "tramontane" in generate_typos(typed)
+    assert "tramontane" not in generate_typos(f"x{typed}")
+
+
+@pytest.mark.parametrize("typed", ["06 39 98", "06.39.98", "+33 6 39 98", "+33 (0)6 39 98", "0033 6 39 98"])
+def test_a_number_is_the_same_however_it_is_dialled(typed: str) -> None:
+    assert parse_search_query(typed).phone_digits == "063998"
+    assert shown("Rappeler au 06 39 98 12 01", typed) == ["06 39 98"]
+
+
+@pytest.mark.parametrize(
+    ("typed", "day"),
+    [
+        ("13/4", ("j0413",)),
+        ("13/04/27", ("j0413", "2027")),
+        ("1er juin", ("j0601",)),
+        ("29 févr.", ("j0229",)),
+        ("13 avril 1998", ("j0413", "1998")),
+        ("31/4", ()),
+        ("12 voix", ()),
+    ],
+)
+def test_a_day_is_one_that_exists(typed: str, day: tuple[str, ...]) -> None:
+    assert parse_search_query(typed).day == day
+
+
+def test_the_words_are_marked_as_they_are_written_and_so_are_their_synonyms() -> None:
+    assert shown("Les RELANCES de l’été, un rappel", "relancer ete") == ["RELANCES", "été", "rappel"]
+
+
+def test_a_long_sentence_is_shown_from_a_little_before_the_word() -> None:
+    line = build_excerpt(
+        "Après un très long échange " * 5 + "une seconde relance partira.", parse_search_query("relance")
+    )
+    assert line.text.startswith("… ")
+    assert [line.text[start:end] for start, end in line.marks] == ["relance"]
+    assert line.marks[0][0] < 45
+
+
+def test_a_title_and_the_number_of_an_item_end_no_sentence() -> None:
+    assert split_sentences("2. Budget\nM. Hamon parle (art. 14). Il propose.") == [
+        "2. Budget",
+        "M. Hamon parle (art. 14).",
+        "Il propose.",
+    ]
+
+
+def test_minutes_are_read_without_their_marks_and_hours() -> None:
+    body = "Ouverture.\n\n[12 h 04]\n\n## 2. Budget\n\n- **Pour** : 3 \\* 2\n\n| a | b |\n|---|---|\n| c | d |"
+    assert list(iter_plain_paragraphs(body)) == [
+        ("", "Ouverture."),
+        ("2. Budget", "2. Budget"),
+        ("2. Budget", "Pour : 3 * 2"),
+        ("2. Budget", "a · b\n\nc · d"),
+    ]
+
+
+@given(st.text(), st.text('ab é1 20+,."/'))
+def test_marks_lie_in_their_text_in_order(text: str, typed: str) -> None:
+    ends = [end for mark in build_excerpt(f"{text} {typed}", parse_search_query(typed)).marks for end in mark]
+    assert ends == sorted(ends)
+    assert all(end >= 0 for end in ends)

@@ -1,0 +1,110 @@
+"""A name that was mistyped finds the nearest ones in every search of the window, and they are said to be that."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
+
+from secretariat.core.routes import DuesRoute, MembersRoute, Route
+from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture
+def typo(opened: MainWindow) -> tuple[str, str]:
+    """Return a search term with one letter missing, and the payer name it should match."""
+    assert opened.context.app is not None
+    payers = opened.context.app.dues.payers()
+    for payer in payers:
+        typed = payer.name.split()[0].lower()
+        typed = typed[:3] + typed[4:]
+        if len(typed) > 5 and not any(typed in other.search_key for other in payers):
+            return typed, payer.name
+    raise AssertionError("the demonstration has no long name")
+
+
+def offered(page: QWidget) -> list[QPushButton]:
+    """Return the link buttons below « Noms proches »."""
+    heads = [
+        widget
+        for widget in page.findChildren(QLabel)
+        if widget.isVisible() and widget.text().startswith("Noms proches")
+    ]
+    (head,) = heads
+    return [
+        widget
+        for widget in head.parentWidget().findChildren(QPushButton)
+        if widget.isVisible() and widget.property("kind") == "link" and widget.y() > head.y()
+    ]
+
+
+@pytest.mark.parametrize("route", [MembersRoute(), DuesRoute()], ids=["members", "dues"])
+def test_a_list_without_a_result_offers_the_nearest_names(
+    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str], route: Route
+) -> None:
+    typed, name = typo
+    opened.go_to(route)
+    settle(opened)
+    page = opened.current_page()
+    search = page.search_field()  # type: ignore[attr-defined]
+    hands.type(typed, into=search)
+    names = offered(page)
+    assert name in [widget.text() for widget in names]
+    assert_no_cut_text(page)
+    hands.click(next(widget for widget in names if widget.text() == name))
+    assert search.text() == name
+    assert not [
+        widget for widget in page.findChildren(QLabel) if widget.isVisible() and "Noms proches" in widget.text()
+    ]
+
+
+def test_the_search_over_everything_says_that_a_name_is_only_near(
+    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str]
+) -> None:
+    typed, name = typo
+    hands.press("Ctrl+K")
+    hands.type(typed)
+    palette = opened.search_palette
+    assert palette is not None
+    assert name in [hit.title.text for hit in palette.results_view.hits]
+    assert palette.message.isVisible()
+    assert palette.message.text().startswith(f"Aucun «\u00a0{typed}\u00a0». Voici")
+    opened.find_everywhere(name)
+    assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
+
+
+def test_a_payment_never_goes_to_a_name_that_is_only_near(
+    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str]
+) -> None:
+    typed, _name = typo
+    opened.go_to(DuesRoute())
+    settle(opened)
+    panel = opened.current_page().campaign.payment  # type: ignore[attr-defined]
+    hands.click(panel.payer)
+    hands.press("Ctrl+A")
+    hands.type(typed)
+    completions = panel.payer.completer().popup().model()
+    assert completions.index(0, 0).data().endswith("(nom proche)")
+    assert panel.payer.value() is None
+    hands.press("Down", "Return")
+    assert panel.payer.value() is not None
+
+
+def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    """One knows people, not firms: « gaillard » found nobody, and nothing said so."""
+    assert opened.context.app is not None
+    payer = next(row for row in opened.context.app.dues.payers() if row.people)
+    person = payer.people[0]
+    field = PayerEdit()
+    field.set_payers(opened.context.app.dues.payers())
+    field.textEdited.emit(person)
+    assert field._suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
+    field.textEdited.emit("xyzxyzxyz")
+    assert field._suggestions.stringList() == ["Personne de ce nom"]
+    assert not field._suggestions.flags(field._suggestions.index(0))
+    assert field.value() is None

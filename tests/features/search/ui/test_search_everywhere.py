@@ -1,0 +1,406 @@
+"""« Rechercher partout » answers in the words that people use, and leads to where it is done."""
+
+from __future__ import annotations
+
+import re
+import threading
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
+
+from secretariat.core.routes import (
+    LiveMeetingRoute,
+    LogCallRoute,
+    MeetingRoute,
+    MeetingStep,
+    MemberRoute,
+    Route,
+    WindowRoute,
+)
+from secretariat.features.meetings.commands import SaveMinutes
+from secretariat.features.meetings.minutes.commands import AddAnnex
+from secretariat.features.members.commands import AddMember, EditMember
+from secretariat.features.members.rules import State
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.ui.palette_commands import PALETTE_COMMANDS
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.page_registry import TABS, get_page_spec_for_route
+from secretariat.ui.widgets.subtabs import SubTabs
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.screens import assembly, get_app
+from tests.helpers.ui.search_everywhere import ask, titles
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown, settle
+
+pytestmark = pytest.mark.leaves_home
+
+ASKED = (
+    "cartes", "étiquettes", "convocation", "pouvoir", "relance", "appel cotisation", "paiement", "émargement",
+    "extrait", "statuts", "instances", "décisions", "registre", "heures", "sauvegarde", "export",
+    "excel", "tableur", "fichier", "liste", "aide", "mode d’emploi", "logo", "clé", "usb", "copie",
+    "appel de cotisation", "imprimer les cartes", "importer un relevé", "rapprochement", "banque", "vos statuts",
+)  # fmt: skip
+
+
+def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> None:
+    """WINDOW-08: three of these sixteen words had an answer."""
+    assert not [word for word in ASKED if not titles(ask(opened, word), SearchGroup.ACTIONS)]
+    assert titles(ask(opened, "banque"), SearchGroup.ACTIONS)[0] == "Relevé de banque", "before what it only suggests"
+    assert "Sauvegardes" in titles(ask(opened, "sauvegar"))
+    assert ask(opened, "convoquer assemblee").results_view.hits[0].route == MeetingRoute(
+        assembly(get_app(opened)), MeetingStep.CONVENE
+    )
+    remind, near = ask(opened, "relance").results_view.sections[0].hits[:2]
+    assert re.fullmatch(r"\d+ adhérents, .*€", remind.detail.text)
+    assert near.format_side_note(opened.context.today()) == "sens proche"
+
+
+def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened: MainWindow) -> None:
+    mute = []
+    for tab in TABS:
+        opened.show_tab(tab.key)
+        parts = opened.current_page().findChild(SubTabs)
+        for key, name in {key: widget.text() for key, widget in parts._tabs.items()}.items() if parts else [("", "")]:
+            if parts is not None:
+                palette = ask(opened, re.sub(r"\d", "", name))
+                palette.dismiss()
+                for route in filter(None, (hit.route for hit in palette.results_view.hits[:3] if hit.result is None)):
+                    opened.go_to(route)
+                    settle(opened)
+                    if parts.isVisible() and parts.current() == key:
+                        break
+                else:
+                    mute.append(name)
+            settle(opened)
+            buttons = [widget for widget in opened.current_page().findChildren(QPushButton) if widget.isVisible()]
+            for button_text in [widget.text() for widget in buttons if widget.property("kind") == "primary"][:1]:
+                if button_text and not titles(ask(opened, re.sub(r"\d.*", "", button_text)), SearchGroup.ACTIONS):
+                    mute.append(button_text)
+    assert not mute
+
+
+def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
+    """WINDOW-08: each answer opens its page and does there what it says."""
+    for command in PALETTE_COMMANDS:
+        opened.go_to(command.route)
+        settle(opened)
+        # Messages and convocations go on from the list to the desk where they are written.
+        if isinstance(command.route, WindowRoute):
+            assert QApplication.activeModalWidget() is not None, command.title
+        else:
+            shown = (
+                "writing"
+                if command.title in ("Write to the members", "Convocations")
+                else get_page_spec_for_route(command.route).key
+            )
+            assert opened.current_page() is opened.page(shown), command.title
+        for widget in QApplication.topLevelWidgets():
+            if isinstance(widget, QDialog) and widget.isVisible():
+                widget.reject()
+        settle(opened)
+
+
+def test_a_line_of_a_table_of_the_minutes_is_opened_at_its_place(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = get_app(opened)
+    meeting = next(row for row in app.meetings.meetings() if row.minutes_state == "none")
+    table = "## Achats\n\n| N° | Quoi |\n|---|---|\n| 1 | Acheter un vidéoprojecteur |\n"
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting.id, chaired_by="", secretary="", body=table))
+    hands.press("Ctrl+K")
+    hands.type("videoproj")
+    ask(opened)
+    hands.press("Return")
+    text = opened.page("meetings").minutes.text  # type: ignore[attr-defined]
+    assert [selection.cursor.selectedText() for selection in text.extraSelections()] == ["vidéoprojecteur"]
+
+
+def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    """WINDOW-02: « qu’avions-nous décidé ? » is the usual reason to search."""
+    app = get_app(opened)
+    meeting = next(row for row in app.meetings.meetings() if row.minutes_state == "none")
+    sentence = "Le conseil décide d’acheter un vidéoprojecteur pour la salle."
+    app.meetings.save_minutes(
+        SaveMinutes(
+            meeting_id=meeting.id,
+            chaired_by="",
+            secretary="",
+            body="On parle.\n\n" * 60 + f"## Matériel\n\nLa séance reprend. {sentence}\n\nC’est voté.",
+        )
+    )
+    hands.press("Ctrl+K")
+    hands.type("videoproj")
+    palette = ask(opened)
+    assert titles(palette) == [sentence]
+    assert palette.preview.text.toPlainText().splitlines() == [
+        "Matériel",
+        "La séance reprend.",
+        sentence,
+        "C’est voté.",
+    ]
+    assert meeting.reference in palette.preview.subtitle.text()
+    hands.press("Down", "Ctrl+C", "Return")
+    assert sentence in QApplication.clipboard().text()
+    assert meeting.reference in QApplication.clipboard().text()
+    page = opened.page("meetings")
+    assert page.view.detail.id == meeting.id  # type: ignore[attr-defined]
+    text = page.minutes.text  # type: ignore[attr-defined]
+    assert text.hasFocus()
+    assert [selection.cursor.selectedText() for selection in text.extraSelections()] == ["vidéoprojecteur"]
+    assert text.textCursor().block().text().endswith(sentence)
+    assert text.viewport().rect().contains(text.cursorRect())
+    hands.press("Esc")  # the minutes take the whole tab
+    hands.type("videoproj", into=page.list.search)  # type: ignore[attr-defined]
+    assert [row.id for row in page.list.shown_rows()] == [meeting.id]  # type: ignore[attr-defined]
+    decision = app.decisions.decisions()[0]
+    assert decision.text in titles(ask(opened, " ".join(decision.text.split()[:4])), SearchGroup.DECISIONS)
+    palette.dismiss()
+    for decision in app.decisions.decisions()[:3]:
+        opened.context.go_to(MeetingRoute(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
+        settle(opened)
+        assert page.decisions.table.current_row().id == decision.id  # type: ignore[attr-defined]
+
+
+def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: MainWindow, hands: SimulatedUser) -> None:
+    app, gone = get_app(opened), list[Route]()
+    debtor = app.members.member(app.dues.debts()[0].party_id)
+    app.members.edit_member(EditMember(party_id=debtor.id, version=debtor.version, mobile="06 39 98 77 01"))
+    opened.context.go_to = gone.append
+    hands.press("Ctrl+K")
+    hands.type("06 39 98 77")
+    palette = opened.search_palette
+    assert palette is not None
+    assert (palette.results_view.sections[0].heading, palette.preview.title.text()) == ("Ce numéro", debtor.name)
+    assert any(
+        "à payer" in widget.text() for widget in palette.preview.briefing.findChildren(QLabel) if widget.isVisible()
+    )
+    assert_no_cut_text(palette.frame, allow_elided=True)
+    assert_accessible(palette.frame)
+    hands.press("Ctrl+Return", "Ctrl+K")
+    assert palette.field.selectedText() == "06 39 98 77", "the last search is there again"
+    hands.press("Return")
+    assert gone == [LogCallRoute(debtor.id), MemberRoute(debtor.id)]
+    hands.wait(61_000)  # a clock of a minute is only right to the second
+    hands.press("Ctrl+K")
+    assert [part.heading for part in palette.results_view.sections] == ["Récemment", "Souvent"]
+    assert titles(palette)[0] == debtor.name
+
+
+def test_a_call_that_is_typed_before_the_members_are_read_is_not_lost(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = get_app(opened)
+    caller = app.overview.rows()[3].id
+    with hands.slow_computer():
+        opened.go_to(LogCallRoute(caller))
+        hands.type("Un stanf")
+        hands.press("Backspace")
+        hands.type("d")
+    settle(opened)
+    hands.type(" de 9 m")
+    hands.press("Ctrl+Return")
+    assert app.notes.notes_of(caller)[0].text == "Un stand de 9 m"
+
+
+def test_echap_gives_the_keyboard_back_while_the_members_are_read(opened: MainWindow, hands: SimulatedUser) -> None:
+    caller = get_app(opened).overview.rows()[3].id
+    with hands.slow_computer():
+        opened.go_to(LogCallRoute(caller))
+        hands.type("Un")
+        hands.press("Esc")
+        search = opened.current_page().toolbar.search
+        search.setFocus()
+        hands.type("a")
+        assert search.text() == "a"
+
+
+def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands: SimulatedUser) -> None:
+    app, palette = get_app(opened), ask(opened, "gérant")
+    caller = palette.results_view.hits[0].member
+    assert caller is not None
+    hands.press("Ctrl+Return")
+    hands.type("Stand")
+    hands.press("Ctrl+Return")
+    note = app.notes.notes_of(caller.party_id)[0]
+    assert (note.text, note.kind, note.person_id) == ("Stand", "call", caller.person_id)
+
+
+def test_arrows_choose_tab_filters_and_a_line_stays_while_answers_arrive(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app, palette = get_app(opened), ask(opened, "conseil")
+    first = palette.results_view.current
+    hands.press("Down", "Down", "Up")
+    chosen = palette.results_view.current
+    assert chosen is not None
+    assert (chosen is first, palette.results_view.current_index) == (False, 1)
+    app.members.add_member(AddMember(name="Conseil", category_id=app.members.categories()[0].id))
+    hands.wait(200)
+    assert titles(palette, SearchGroup.PEOPLE)[0] == "Conseil"
+    assert palette.results_view.hits[palette.results_view.current_index].identity == chosen.identity
+    counts = {part.group: part.count for part in palette.results_view.sections}
+    assert len(titles(palette, SearchGroup.MINUTES)) == 5 < counts[SearchGroup.MINUTES]
+    for group in (group for group in SearchGroup if group in counts):
+        hands.press("Tab")
+        assert (palette.chips.current(), len(titles(palette)), palette.field.hasFocus()) == (group, counts[group], True)
+    hands.press("Tab")
+    assert len(palette.results_view.sections) == len(counts)
+
+
+def test_in_a_narrow_window_the_passage_takes_the_place_of_the_answers(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.resize(911, 500)
+    palette = ask(opened, "quorum atteint")
+    for key, is_read in (("End", False), ("Right", True), ("Left", False)):
+        hands.press(key)
+        assert (palette.preview.isVisible(), palette.results_view.isVisible()) == (is_read, not is_read)
+        assert opened.rect().contains(palette.frame.geometry())
+        assert_no_cut_text(palette.frame, allow_elided=True)
+
+
+def test_nothing_found_says_where_it_looked_and_entree_begins_nothing(opened: MainWindow, hands: SimulatedUser) -> None:
+    palette = ask(opened, "zzzyx")
+    hands.press("Return")
+    assert re.match(r"Rien pour .*zzzyx.*procès-verbaux", palette.message.text())
+    assert (palette.isVisible(), titles(palette)[0]) == (True, "Créer un adhérent")
+
+
+def test_entree_typed_before_the_first_answer_opens_it(opened: MainWindow, hands: SimulatedUser) -> None:
+    app, gone, gate = get_app(opened), list[Route](), threading.Event()
+    wanted = app.overview.rows()[0]
+    opened.context.go_to = gone.append
+    for _index in range(2):
+        opened.context.runner._pools["files"].start(lambda: gate.wait(60))
+    opened.find_everywhere(wanted.name)
+    assert opened.search_palette is not None
+    assert opened.search_palette.message.text() == "Recherche…"
+    opened.search_palette.open_selected()
+    gate.set()
+    hands.wait()
+    assert gone == [MemberRoute(wanted.id)]
+
+
+def test_nothing_is_undone_from_the_search_and_no_key_reaches_the_page(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = get_app(opened)
+    app.members.add_member(AddMember(name="Quai Libre", category_id=app.members.categories()[0].id))
+    opened.go_to(LiveMeetingRoute(assembly(app)))
+    before = app.history()
+    hands.press("Ctrl+K", "Ctrl+Z", "Ctrl+2", "F2")
+    hands.type("annuler")
+    palette = opened.search_palette
+    assert palette is not None
+    assert (palette.field.text(), titles(palette)[0]) == ("annuler", "Annuler")
+    assert opened.current_page() is opened.page("sitting")
+    hands.press("Return")
+    assert app.history() == before
+    assert QApplication.activeModalWidget() is not None
+    hands.press("Esc")
+
+
+def test_the_field_of_the_header_opens_it_and_the_keys_come_back(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.resize(1_700, 768)
+    opened.show_tab("members")
+    field = opened.current_page().search_field()
+    assert field is not None
+    hands.click(field)
+    hands.click(opened.header.search)
+    hands.type("ab")
+    palette = opened.search_palette
+    assert palette is not None
+    hands.press("Esc")
+    assert (palette.isVisible(), palette.field.text()) == (True, "")
+    hands.press("Esc")
+    assert (palette.isVisible(), field.hasFocus()) == (False, True)
+    opened.header.search.setFocus()
+    hands.type("impayés")
+    hands.press("Return")
+    assert (opened.current_page(), palette.isVisible()) == (opened.page("dues"), False)
+    assert opened.current_page().isAncestorOf(opened.focusWidget())
+    hands.press("Ctrl+K")
+    hands.click(palette, QPoint(4, 700))
+    assert not palette.isVisible()
+
+
+def test_a_pdf_is_opened_at_the_page_that_was_found(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = get_app(opened)
+    app.minutes.add_annex(AddAnnex(meeting_id=assembly(app), title="Projet", file_name="p.pdf", content=statutes_pdf()))
+    palette = ask(opened, "projet scrutin secret")
+    palette.chips.choose(SearchGroup.DOCUMENTS)
+    page = int(palette.results_view.hits[0].detail.text.rpartition(" ")[2])
+    hands.press("Return")
+    assert preview_shown().preview.page == page > 1
+    hands.press("Esc")
+
+
+@pytest.mark.parametrize(
+    ("typed", "line", "key", "state"),
+    [("Tartempion Robotique", 1, "name", State.ACTIVE), ("04 65 71 00 99", 2, "phone", State.PROSPECT)],
+)
+def test_what_was_not_found_stands_in_the_form_that_creates_it(
+    opened: MainWindow, hands: SimulatedUser, typed: str, line: int, key: str, state: State
+) -> None:
+    ask(opened, typed)
+    hands.press(*["Down"] * line, "Return")
+    form = opened.current_page().editing.editor.form
+    assert (form.get_raw_input()[key], form.get_raw_input()["state"]) == (typed, state)
+
+
+def test_an_unknown_number_stands_in_the_note_about_it(opened: MainWindow, hands: SimulatedUser) -> None:
+    ask(opened, "04 65 71 00 99")
+    hands.press("Up", "Return")
+    assert "04 65 71 00 99" in QApplication.activeModalWidget().form.get_raw_input()["text"]
+    hands.press("Escape")
+
+
+def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -> None:
+    for text, expected in (
+        ("change d’entreprise", "Un contact change"),
+        ("prospect", "Nouveau prospect"),
+        ("séparer", "Séparer"),
+        ("importer des inscrits", "Coller ou importer"),
+        ("helloasso", "Coller ou importer"),
+        ("traiteur", "Exporter les participants"),
+        ("ajouter un contact", "Ajouter un contact"),
+        ("désinscrire", "Inscrits et"),
+        ("liste d'attente", "Inscrits et"),
+        ("places impayées", "Places à payer"),
+        ("attestation", "Certificats"),
+        ("saisir des p", "Enregistrer un paiement"),
+    ):
+        assert any(title.startswith(expected) for title in titles(ask(opened, text), SearchGroup.ACTIONS)[:3]), text
+    assert titles(ask(opened, "demandes sur"))[0] == "Demandes sur les données personnelles"
+
+
+def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_once(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = get_app(opened)
+    firm = next(detail for row in app.overview.rows() if (detail := app.members.member(row.id)).contacts)
+    opened.go_to(MemberRoute(firm.id))
+    settle(opened)
+    palette = ask(opened, "archiver")
+    palette.results_view.select_row([hit.detail.text for hit in palette.results_view.hits].index(firm.name))
+    before = app.history()
+    hands.press("Return")
+    menu = QApplication.activePopupWidget()
+    assert (menu.activeAction().text(), app.history()) == ("Archiver", before)
+    menu.close()
+    assert ask(opened, "change d’entreprise").results_view.hits[0].title.text.endswith(firm.contacts[0].name)
+    hands.press("Return")
+    assert firm.contacts[0].name in QApplication.activeModalWidget().windowTitle()
+    hands.press("Escape")
+
+
+@pytest.mark.parametrize("is_left", [False, True])
+def test_a_member_added_between_two_keys_is_found(opened: MainWindow, hands: SimulatedUser, is_left: bool) -> None:
+    app, palette = get_app(opened), ask(opened, "quor")
+    hands.wait(200)
+    if is_left:
+        palette.dismiss()
+    app.members.add_member(AddMember(name="Quorum Conseil", category_id=app.members.categories()[0].id))
+    hands.wait()
+    ask(opened).field.setText("quoru")
+    assert titles(palette, SearchGroup.PEOPLE) == ["Quorum Conseil"]

@@ -1,0 +1,81 @@
+"""Sixty everyday questions: the right answer is among the first three at least 57 times.
+
+With ``SECRETARIAT_PROOFS=full`` they are typed at a person's speed on 5 000 members and twenty years of minutes.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtGui import QImage
+from PySide6.QtWidgets import QApplication
+
+from secretariat.features.search.rules import SearchGroup
+from secretariat.features.search.rules.fts_expressions import QueryCoverage
+from secretariat.features.search.rules.query_parser import SearchQuery
+from secretariat.features.search.service.index_vocabulary import SearchVocabulary
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.search_archive import write_archive
+from tests.helpers.search_questions import QUESTIONS
+from tests.helpers.stress_rounds import long_timeout, rounds
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+RGB = QImage.Format.Format_RGB32
+
+
+@long_timeout
+def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Path, hands: SimulatedUser) -> None:
+    file = home / "archive.secretariat"
+    write_archive(file, members=rounds(200, 5_000), years=rounds(2, 20))
+    window.open_target(str(file))
+    settle(window)
+    hands.press("Ctrl+K")
+    palette, missed = window.search_palette, {}
+    assert palette is not None
+    for question, answer in QUESTIONS:
+        by_hand = rounds(0, len(question))
+        palette.field.setText(question[by_hand:])
+        hands.type(question[:by_hand])
+        first = [" ".join(f"{hit.title.text} / {hit.detail.text}".split()) for hit in palette.results_view.hits[:3]]
+        if not any(answer in result for result in first):
+            missed[question] = first
+    print(f"{len(QUESTIONS) - len(missed)} of {len(QUESTIONS)}", *missed.items(), sep="\n")
+    assert len(set(QUESTIONS)) == 60
+    assert len(missed) <= 3, missed
+
+
+def test_what_is_left_out_to_answer_quickly_changes_nothing(
+    window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Neither the groups that are not asked, nor the pieces that are not painted again."""
+    file = home / "archive.secretariat"
+    write_archive(file, members=80, years=1)
+    window.open_target(str(file))
+    settle(window)
+    window.find_everywhere("khelifi")
+    settle(window)
+    palette, search = window.search_palette, window.context.opened.search
+    assert palette is not None
+    for text in ("06 39 98", "relancer", "caillou fils"):
+        for length in range(1, len(text) + 1):
+            palette.field.setText(text[:length])
+            QApplication.sendPostedEvents()
+            palette.results_view.step(length % 2)
+            QApplication.sendPostedEvents()
+            view = palette.results_view.viewport()
+            corner = view.mapTo(window, QPoint())
+            shown = window.screen().grabWindow(window.winId(), corner.x(), corner.y(), view.width(), view.height())
+            assert shown.toImage().convertToFormat(RGB) == view.grab().toImage().convertToFormat(RGB), text[:length]
+    begun = [text[:length] for text, _answer in QUESTIONS for length in range(len(text), 0, -3)]
+    quickly = [search.search_index(text) for text in begun]
+
+    def everything(words: SearchVocabulary, asked: SearchQuery) -> QueryCoverage:
+        return QueryCoverage(
+            words.frequencies.keys(), [term.text for term in asked.typed], SearchGroup, SearchGroup, SearchGroup
+        )
+
+    monkeypatch.setattr(SearchVocabulary, "compute_coverage", everything)
+    assert [search.search_index(text) for text in begun] == quickly

@@ -1,0 +1,249 @@
+"""Time given: its worth at the rate of its day, hours noted from presences, the sheets and the annex."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, time, timedelta
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.money import EUR
+from secretariat.features.accounting.documents.export_tables import build_accounting_tables
+from secretariat.features.accounting.rows import AccountingDocumentKind
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.committees.commands import SaveCommittee, SaveHours, SaveMandate, SetHourRate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.committees.rules.volunteer_valuation import (
+    VolunteerRate,
+    compute_time_value,
+    round_to_quarter_hour,
+    sum_volunteer_hours,
+)
+from secretariat.features.committees.service.volunteer_hours import NoHoursError
+from secretariat.features.committees.volunteer_hours_text import format_hours_summary, format_rate_warning
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.models import Registration
+from secretariat.features.events.rules import RegistrationState
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.models import LiveMeeting
+from secretariat.features.meetings.live_meeting.service.volunteer_hours_from_attendance import NoHoursToRecordError
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.committee_terms import company, create_board, person
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+
+def give(app: Application, who: int, *lines: tuple[date, float]) -> None:
+    for on, hours in lines:
+        app.committees.save_hours(SaveHours(person_id=who, given_on=on, minutes=int(hours * 60), task="Salon"))
+
+
+def read(file: Path) -> str:
+    return " ".join(extract_pdf_text(file.read_bytes()).split())
+
+
+def board_of(app: Application, present: int, *, ends: time | None = time(14)) -> None:
+    """Create a closed board meeting with ``present`` attendees, one excused member and one guest."""
+    board, firm = create_board(app), company(app, "Abeille")
+    people = [person(app, f"Anne Nom{rank}") for rank in range(present + 1)]
+    app.committees.save_mandate(
+        SaveMandate(body_id=board, person_id=people[1], organisation_id=firm, starts_on=date(2026, 6, 1))
+    )
+    meeting = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 3, 9), starts=time(12), ends=ends, body_id=board)
+    )
+    with app.store.write("Held") as unit:
+        unit.get(Meeting, meeting).state = MeetingState.CLOSED
+        for rank, party_id in enumerate([*people, None]):
+            how = (
+                AttendanceStatus.EXCUSED
+                if not rank
+                else AttendanceStatus.REMOTE
+                if rank == 2
+                else AttendanceStatus.PRESENT
+            )
+            unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=how))
+
+
+@pytest.mark.parametrize(("ends", "lasted", "minutes"), [(time(14), 50, 45), (None, 92, 90), (time(14), 1, 0)])
+def test_a_meeting_lasted_what_its_minutes_say(app: Application, ends: time | None, lasted: int, minutes: int) -> None:
+    board_of(app, 3, ends=ends)
+    opened = datetime(2027, 3, 9, 11, 10, tzinfo=UTC)
+    with app.store.write("Sat") as unit:
+        unit.add(LiveMeeting(meeting_id=1, opened_at=opened, closed_at=opened + timedelta(minutes=lasted)))
+    assert [occasion.minutes for occasion in app.presence_hours.occasions(2027)] == [minutes]
+
+
+def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
+    create_board(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
+    app.committees.print_hours_annex(tmp_path / "a.pdf", 2026)
+    text = read(tmp_path / "a.pdf")
+    assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
+    assert "Zeller" not in text
+    table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
+        AccountingDocumentKind.HOURS
+    ]
+    assert table.build_totals_row()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
+
+
+def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
+    create_board(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
+    year = app.committees.hours_year(2026)
+    assert [str(entry.worth) for entry in year.entries] == ["125.10", "738.60", "480.80"]
+    assert (sum_volunteer_hours(year.entries).worth, sum_volunteer_hours(year.entries).fte) == (
+        Decimal("1344.50"),
+        Decimal("0.07"),
+    )
+    assert "15,7 jours" in " ".join(format_hours_summary(year).split())
+    assert format_rate_warning(year) == ""
+
+
+def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: Application) -> None:
+    create_board(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
+    assert "vérifiez" in format_rate_warning(app.committees.hours_year(2027))
+    since = date(2026, 3, 1)
+    assert_undoable(app, lambda: app.committees.set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76"))))
+    assert [str(entry.worth) for entry in app.committees.hours(2026)] == ["15.76", "12.02"]
+    assert format_rate_warning(app.committees.hours_year(2027)) == ""
+    app.committees.set_hour_rate(SetHourRate(since=since, amount=None))
+    assert [str(entry.worth) for entry in app.committees.hours(2026)] == ["12.51", "12.02"]
+    with pytest.raises(ValidationError):
+        app.committees.set_hour_rate(SetHourRate(since=since, amount=None))
+    with pytest.raises(ValidationError) as refused:
+        SetHourRate(since=None, amount=Decimal(0))
+    assert set(refused.value.errors) == {"since", "amount"}
+
+
+def test_in_francs_hours_have_no_worth_until_a_rate_in_whole_francs_is_set(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Lagon", city="Nouméa", currency="XPF"))
+    give(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
+    assert sum_volunteer_hours(app.committees.hours(2026)) == (15, 0, 15)
+    assert "Aucun taux" in format_rate_warning(app.committees.hours_year(2026))
+    with pytest.raises(ValidationError):
+        app.committees.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
+    app.committees.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
+    assert sum_volunteer_hours(app.committees.hours(2026)) == (15, 248, 0)
+
+
+@given(st.integers(1, 6000), st.integers(1, 20_000))
+def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: int, cents: int) -> None:
+    worth = compute_time_value(minutes, VolunteerRate(date.min, Decimal(cents) / 100), EUR)
+    assert worth is not None
+    assert abs(worth * 6000 - minutes * cents) <= 30
+    assert (round_to_quarter_hour(minutes) % 15, abs(round_to_quarter_hour(minutes) - minutes) <= 7) == (0, True)
+
+
+def test_tv_net_10_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
+    board_of(app, 11)
+    (occasion,) = app.presence_hours.occasions(2027)
+    assert assert_undoable(app, lambda: app.presence_hours.record_hours(2027, {occasion.key})) == 22 * 60
+    assert ("Abeille", 120) in [(entry.name, entry.minutes) for entry in app.committees.hours_by_member(2027)]
+    app.committees.remove_hours(app.committees.hours(2027)[0].id)
+    assert app.presence_hours.occasions(2027) == ()
+    with pytest.raises(NoHoursToRecordError):
+        app.presence_hours.record_hours(2027, {occasion.key})
+
+
+def test_who_has_a_line_typed_for_the_sitting_is_not_counted_twice(app: Application) -> None:
+    board_of(app, 3)
+    (occasion,) = app.presence_hours.occasions(2027)
+    app.committees.save_hours(
+        SaveHours(person_id=occasion.people[0][0], given_on=occasion.on, minutes=30, body_id=occasion.body_id)
+    )
+    assert app.presence_hours.record_hours(2027, {occasion.key}) == 2 * 120
+
+
+def test_no_length_is_guessed_for_a_meeting_without_an_end(app: Application) -> None:
+    board_of(app, 2, ends=None)
+    (occasion,) = app.presence_hours.occasions(2027)
+    with pytest.raises(NoHoursToRecordError):
+        app.presence_hours.record_hours(2027, {occasion.key})
+    assert app.presence_hours.record_hours(2027, {occasion.key}, 90) == 2 * 90
+    assert not app.presence_hours.occasions(2027)
+
+
+@pytest.mark.parametrize(("kind", "count"), [(CommitteeKind.CLUB, 1), (CommitteeKind.COMMISSION, 2)])
+def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
+    app: Application, kind: CommitteeKind, count: int
+) -> None:
+    create_board(app)
+    body, day = app.committees.save_committee(SaveCommittee(name="Cyber", kind=kind)), date(2027, 5, 12)
+    people = [person(app, name) for name in ("Nadia Nasri", "Luc Morin")]
+    app.committees.save_mandate(
+        SaveMandate(body_id=body, person_id=people[0], starts_on=day, function=MandateFunction.LEADER)
+    )
+    event = app.events.create_event(
+        CreateEvent(title="Crise", starts_on=day, starts=time(9), ends_on=day, ends=time(10, 25), body_id=body)
+    )
+    with app.store.write("Came") as unit:
+        for person_id in (*people, None):
+            unit.add(
+                Registration(
+                    event_id=event,
+                    person_id=person_id,
+                    name="N",
+                    folded_name="n",
+                    registered_at=unit.now,
+                    state=RegistrationState.PRESENT,
+                )
+            )
+    (occasion,) = app.presence_hours.occasions(2027)
+    assert (occasion.minutes, [person_id for person_id, _firm in occasion.people]) == (90, people[:count])
+
+
+def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application, tmp_path: Path) -> None:
+    create_board(app)
+    file, ali = tmp_path / "a.pdf", person(app, "Ali Zeller")
+    with pytest.raises(NoHoursError):
+        app.committees.print_hours(file, 2026)
+    with pytest.raises(NoHoursError):
+        app.committees.print_hours_annex(file, 2026)
+    give(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
+    give(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
+    assert app.committees.print_hours(file, 2026) == 2
+    assert (
+        "J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
+        "31 décembre 2026, selon le détail ci-dessus."
+    ) in read(file)
+    assert "02/03/2026 Salon 2 h 30" in read(file)
+    assert app.committees.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
+    assert "Arvenne atteste que Ali Zeller" not in read(file)
+    assert "Ali Zeller lui a donné" in read(file)
+
+
+def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Path) -> None:
+    create_board(app)
+    with app.store.write("Sample") as unit:
+        own = unit.get(Association, 1)
+        own.year_kind, own.year_start_month = MembershipYearKind.FIXED, 9
+    give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
+    for year in (2026, 2027):  # the one that begins in 2027 has not begun
+        app.committees.print_hours_annex(file := tmp_path / "a.pdf", year)
+        assert ("bénévolat en 2026-2027" in read(file), "7 heures" in read(file)) == (True, True)
+
+
+def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp_path: Path) -> None:
+    create_board(app)
+    give(app, person(app, "Ali Zeller"), *((date(2026, 6, day), 13.25) for day in range(1, 14)))
+    app.committees.print_hours_annex(tmp_path / "a.pdf", 2026)
+    text = read(tmp_path / "a.pdf")
+    assert "12,31 € 172 h 15 2 120,40 €" in text
+    assert "Total 172 h 15 2 120,40 €" in text
+    table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
+        AccountingDocumentKind.HOURS
+    ]
+    assert table.build_totals_row()[-1] == Decimal("2120.40")

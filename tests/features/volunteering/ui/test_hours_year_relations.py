@@ -1,0 +1,86 @@
+"""Through the window: hours noted in one click, the page of a member's year, the ties between voters."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
+
+from secretariat.core.routes import CommitteesRoute, MeetingRoute, MembersRoute, YearReportRoute
+from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.ui.screens import assembly, get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown, settle
+
+pytestmark = [pytest.mark.leaves_home, pytest.mark.usefixtures("no_stray_windows")]
+
+
+def page_at(window: MainWindow, route: Any) -> Any:
+    window.go_to(route)
+    settle(window)
+    return window.current_page()
+
+
+def choose(window: MainWindow, menu: Any, text: str) -> None:
+    assert isinstance(menu, QMenu)
+    next(action for action in menu.actions() if text in action.text()).trigger()
+    menu.hide()
+    settle(window)
+
+
+def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app, hours = get_app(opened), page_at(opened, CommitteesRoute(hours=True)).committees.hours
+    year = app.today.year
+    waiting, before = app.presence_hours.occasions(year), len(app.committees.hours(year))
+    if not waiting:
+        pytest.skip("in the first days of a year nothing was held yet")
+    assert hours.proposal.isVisible()
+    hands.click(hours.proposal.record_all_button)
+    settle(opened)
+    assert len(hours.model.rows) == before + sum(len(proposal.people) for proposal in waiting if proposal.minutes)
+    assert hours.proposal.isVisible() == any(not proposal.minutes for proposal in waiting), "no length is guessed"
+    hands.click(hours.documents_button)
+    choose(opened, QApplication.activePopupWidget(), "Annexe")
+    assert "864000" in texts(preview_shown()._content)[0]
+    preview_shown().reject()
+
+
+def test_the_page_of_a_member_opens_from_its_menu_and_goes_with_a_letter(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = page_at(opened, MembersRoute())
+    row = next(member for member in page.view.shown_rows() if member.state == "active")
+    choose(opened, page.actions_.build_menu([row]), "Votre année")
+    (text,) = texts(preview_shown()._content)
+    assert f"{row.name}, votre" in flat(text)
+    hands.click(next(widget for widget in preview_shown().findChildren(QPushButton) if widget.text() == "Écrire"))
+    settle(opened)
+    composer: Any = opened.current_page()
+    assert YEAR_SUMMARY_KEY in composer.options.enclosure_keys()
+
+
+def test_the_report_gives_one_page_for_each_of_its_members(opened: MainWindow) -> None:
+    page = page_at(opened, YearReportRoute(get_app(opened).today.year - 1))
+    choose(opened, page.build_more_menu(page.detail), "Une page par adhérent")
+    assert len(texts(preview_shown()._content)) == page.detail.report.value("members")
+    preview_shown().reject()
+
+
+def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    page = page_at(opened, MeetingRoute(assembly(get_app(opened))))
+    page.view.quorum.relations_button.click()
+    settle(opened)
+    (dialog,) = opened.findChildren(RelatedVotersDialog)
+    assert any("Même groupe déclaré" in widget.text() for widget in dialog.findChildren(QLabel))
+    hands.click(dialog.print_button)
+    settle(opened)
+    assert "Groupe A : 3 adhérents" in flat(texts(preview_shown()._content)[0])
+    preview_shown().reject()
