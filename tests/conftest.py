@@ -26,7 +26,6 @@ from tests.helpers import postgresql
 from tests.helpers.cli.runner import CliResult, Run
 from tests.helpers.ram_disk import find_ram_disk
 from tests.helpers.reusable_database import NAME, get_reusable_database
-from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once, cache_migrated_schema
 from tests.helpers.sql_cache import share_compiled_statements
 
@@ -175,6 +174,8 @@ def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
 @pytest.fixture
 def clock() -> FixedClock:
     """Return a clock fixed on Tuesday 1 June 2027, noon in Paris."""
+    from tests.helpers.services.clock import NOON  # after register_assert_rewrite
+
     return FixedClock(NOON)
 
 

@@ -92,8 +92,6 @@ class Application:
         dues="features.dues.lazy_dues_import_loader:load_listed_dues",
         are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
-    notes: NotesService = lazy_service("features.tasks.service:NotesService")
-    cards: CardsService = lazy_service("features.members.service.membership_cards:CardsService")
     dues: DuesService = lazy_service(
         "features.dues.service:DuesService",
         matches="features.bank.match_payment_sync:build_bank_matches_subquery",
@@ -120,13 +118,6 @@ class Application:
         load_unbanked_tickets="features.events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
         places="features.events.queries.registration_balances:load_period_ticket_payments",
     )
-    events: EventsService = lazy_service("features.events.service:EventsService")
-    attendance: AttendanceService = lazy_service(
-        "features.events.service.attendance_badges_and_certificates:AttendanceService"
-    )
-    tickets: TicketsService = lazy_service("features.events.service.ticket_edits_and_payments:TicketsService")
-    event_letters: EventLettersService = lazy_service("features.events.service.event_mailings:EventLettersService")
-    committees: CommitteesService = lazy_service("features.committees.service:CommitteesService")
     meetings: MeetingsService = lazy_service(
         "features.meetings.service:MeetingsService",
         proxies="features.meetings.proxies.queries:load_proxy_holders",
@@ -140,21 +131,15 @@ class Application:
     presence_hours: PresenceHoursService = lazy_service(
         "features.meetings.live_meeting.service.volunteer_hours_from_attendance:PresenceHoursService"
     )
-    planning: MeetingPlanningService = lazy_service("features.meetings.planning.service:MeetingPlanningService")
     proxies: ProxiesService = lazy_service(
         "features.meetings.live_meeting.service.proxies:ProxiesService",
         votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
     )
-    voting: VotingService = lazy_service("features.meetings.voting.service:VotingService")
     live_meeting: LiveMeetingService = lazy_service(
         "features.meetings.live_meeting.service:LiveMeetingService",
         votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
         end_votes="features.meetings.planning.service.agenda_suggestions:apply_vote_results",
     )
-    minute_book: MinuteBookService = lazy_service("features.meetings.minute_book.service:MinuteBookService")
-    statutes: StatutesService = lazy_service("features.meetings.statutes.service:StatutesService")
-    decisions: DecisionsService = lazy_service("features.meetings.decisions.service:DecisionsService")
-    minutes: MinutesService = lazy_service("features.meetings.minutes.service:MinutesService")
     outbox: OutboxService = lazy_service(
         "features.mail.service:OutboxService",
         on_queued="features.mail.mail_merge_and_queueing:on_mailing_queued",
@@ -162,7 +147,6 @@ class Application:
         on_sent="features.mail.mail_merge_and_queueing:on_mailing_sent",
     )
     newsletter: NewsletterService = lazy_service("features.newsletter.service:NewsletterService")
-    member_years: MemberYearsService = lazy_service("features.reports.service.member_year_summary:MemberYearsService")
     objectives: ObjectivesService = lazy_service("features.objectives.service:ObjectivesService")
     projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
     charters: ChartersService = lazy_service("features.charters.service:ChartersService")
@@ -180,18 +164,11 @@ class Application:
         load_frozen_report="features.reports.service.api:render_frozen_report",
     )
     recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
-    privacy: PrivacyService = lazy_service("features.privacy.service:PrivacyService")
-    reports: ReportsService = lazy_service("features.reports.service:ReportsService")
-    overview: MemberOverviewService = lazy_service("features.member_directory.service:MemberOverviewService")
     merge: MergeService = lazy_service(
         "features.merge.service:MergeService",
         join_dues="features.dues.service.merge_duplicate_dues:merge_dues",
         add_item="features.meetings.service.agenda_and_documents:insert_agenda_item",
         promote_waiting="features.events.service.registration_and_check_in:promote_waiting",
-    )
-    search: SearchService = lazy_service("features.search.service:SearchService")
-    member_letters: MemberLettersService = lazy_service(
-        "features.member_directory.service.member_letters:MemberLettersService"
     )
 
     # Mailing functions, imported lazily and bound as methods: each takes the application as first argument.
@@ -233,6 +210,120 @@ class Application:
         """Return the names of the features in use, optional or not; each access reads the database."""
         with self.store.read() as unit:
             return load_enabled_features(unit.session)
+
+    @cached_property
+    def notes(self) -> NotesService:
+        from secretariat.features.tasks.service import NotesService
+
+        return self.service(NotesService)
+
+    @cached_property
+    def cards(self) -> CardsService:
+        from secretariat.features.members.service.membership_cards import CardsService
+
+        return self.service(CardsService)
+
+    @cached_property
+    def events(self) -> EventsService:
+        from secretariat.features.events.service import EventsService
+
+        return self.service(EventsService)
+
+    @cached_property
+    def attendance(self) -> AttendanceService:
+        from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
+
+        return self.service(AttendanceService)
+
+    @cached_property
+    def tickets(self) -> TicketsService:
+        from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
+
+        return self.service(TicketsService)
+
+    @cached_property
+    def event_letters(self) -> EventLettersService:
+        from secretariat.features.events.service.event_mailings import EventLettersService
+
+        return self.service(EventLettersService)
+
+    @cached_property
+    def committees(self) -> CommitteesService:
+        from secretariat.features.committees.service import CommitteesService
+
+        return self.service(CommitteesService)
+
+    @cached_property
+    def planning(self) -> MeetingPlanningService:
+        from secretariat.features.meetings.planning.service import MeetingPlanningService
+
+        return self.service(MeetingPlanningService)
+
+    @cached_property
+    def voting(self) -> VotingService:
+        from secretariat.features.meetings.voting.service import VotingService
+
+        return self.service(VotingService)
+
+    @cached_property
+    def minute_book(self) -> MinuteBookService:
+        from secretariat.features.meetings.minute_book.service import MinuteBookService
+
+        return self.service(MinuteBookService)
+
+    @cached_property
+    def statutes(self) -> StatutesService:
+        from secretariat.features.meetings.statutes.service import StatutesService
+
+        return self.service(StatutesService)
+
+    @cached_property
+    def decisions(self) -> DecisionsService:
+        from secretariat.features.meetings.decisions.service import DecisionsService
+
+        return self.service(DecisionsService)
+
+    @cached_property
+    def minutes(self) -> MinutesService:
+        from secretariat.features.meetings.minutes.service import MinutesService
+
+        return self.service(MinutesService)
+
+    @cached_property
+    def member_years(self) -> MemberYearsService:
+        from secretariat.features.reports.service.member_year_summary import MemberYearsService
+
+        return self.service(MemberYearsService)
+
+    @cached_property
+    def privacy(self) -> PrivacyService:
+        from secretariat.features.privacy.service import PrivacyService
+
+        return self.service(PrivacyService)
+
+    @cached_property
+    def reports(self) -> ReportsService:
+        from secretariat.features.reports.service import ReportsService
+
+        return self.service(ReportsService)
+
+    @cached_property
+    def overview(self) -> MemberOverviewService:
+        from secretariat.features.member_directory.service import MemberOverviewService
+
+        return self.service(MemberOverviewService)
+
+    @cached_property
+    def search(self) -> SearchService:
+        from secretariat.features.search.service import SearchService
+
+        return self.service(SearchService)
+
+    @cached_property
+    def member_letters(self) -> MemberLettersService:
+        from secretariat.features.member_directory.service.member_letters import MemberLettersService
+
+        return self.service(MemberLettersService)
 
     def _member_count(self) -> int:
         from secretariat.features.members.queries import count_active_members
