@@ -45,7 +45,6 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.decisions.service import DecisionsService
     from secretariat.features.meetings.live_meeting.service import LiveMeetingService
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
-    from secretariat.features.meetings.live_meeting.service.volunteer_hours_from_attendance import PresenceHoursService
     from secretariat.features.meetings.minute_book.service import MinuteBookService
     from secretariat.features.meetings.minutes.service import MinutesService
     from secretariat.features.meetings.planning.service import MeetingPlanningService
@@ -114,7 +113,6 @@ class Application:
     )
     accounting: AccountingService = lazy_service(
         "features.accounting.service:AccountingService",
-        volunteered="features.committees.queries.volunteer_hours:load_hours_by_rate",
         load_unbanked_tickets="features.events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
         places="features.events.queries.registration_balances:load_period_ticket_payments",
     )
@@ -128,9 +126,6 @@ class Application:
         drop_votes="features.meetings.voting.service.resolution_setup:delete_votes",
     )
     related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
-    presence_hours: PresenceHoursService = lazy_service(
-        "features.meetings.live_meeting.service.volunteer_hours_from_attendance:PresenceHoursService"
-    )
     proxies: ProxiesService = lazy_service(
         "features.meetings.live_meeting.service.proxies:ProxiesService",
         votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",

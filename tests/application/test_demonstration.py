@@ -31,6 +31,7 @@ from secretariat.features.newsletter.rules import IssueState
 from secretariat.features.recurrence.rules import NthWeekday
 from secretariat.features.recurrence.rules.date_proposals import propose_season, suggest_season
 from secretariat.features.reports.rules import ReportCard
+from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once
@@ -168,7 +169,7 @@ def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Applicatio
     then = [row for row in shown.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
     assert len(then) == 16
     assert [row.function for row in then].count(MandateFunction.PRESIDENT) == 1
-    assert shown.committees.hours_by_member(2027)
+    assert shown.service(VolunteeringService).hours_by_member(2027)
 
 
 def test_last_years_assembly_was_really_held(shown: Application) -> None:

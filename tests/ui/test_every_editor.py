@@ -23,7 +23,6 @@ import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.charters.ui.charter_and_signature_forms
 import secretariat.features.committees.ui.committee_and_mandate_editors
 import secretariat.features.committees.ui.main_view
-import secretariat.features.committees.ui.volunteer_hours_page
 import secretariat.features.dues.ui.campaign_controller
 import secretariat.features.dues.ui.due_and_payment_side_forms
 import secretariat.features.dues.ui.due_menu
@@ -70,6 +69,7 @@ import secretariat.features.projects.ui.workflow_step_forms
 import secretariat.features.related_members.ui.related_voters_dialog
 import secretariat.features.tasks.ui.shared.note_composer
 import secretariat.features.tasks.ui.shared.task_and_note_dialogs
+import secretariat.features.volunteering.ui.hours
 import secretariat.ui
 import secretariat.ui.shell.help_and_about_dialogs
 from secretariat.application import Application
@@ -83,8 +83,8 @@ from secretariat.features.association.models import Association, AssociationSign
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
 from secretariat.features.charters.models import CharterSignature
-from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SetHourRate
-from secretariat.features.committees.models import Committee, Mandate, VolunteerHours
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration
+from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.ui.main_view import CommitteesView
 from secretariat.features.dues.commands import (
     CallDues,
@@ -173,6 +173,8 @@ from secretariat.features.recurrence.commands import RepeatOccasions
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.tasks.commands import AddNote, SaveTask
+from secretariat.features.volunteering.commands import SetHourRate
+from secretariat.features.volunteering.models import VolunteerHours
 from secretariat.ui.kit.master_detail_page import build_identity_kwargs
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.dialog import open_settings
@@ -546,7 +548,7 @@ EDITORS = (
         opener=edit_in_bodies("mandates"),
     ),
     Edited(
-        form_source=secretariat.features.committees.ui.volunteer_hours_page,
+        form_source=secretariat.features.volunteering.ui.hours,
         tab="meetings",
         kind=VolunteerHours,
         typed="task",

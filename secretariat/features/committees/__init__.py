@@ -1,4 +1,4 @@
-"""Manage the association's committees (board, bureau, commissions, clubs), mandates and volunteer hours."""
+"""Manage the association's committees and their mandates, and declare its officers."""
 
 from secretariat.core.registry import Feature
 

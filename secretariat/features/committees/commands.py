@@ -1,17 +1,14 @@
-"""Define the commands for committees, mandates, declarations and volunteer hours."""
+"""Define the commands for committees, mandates and declarations."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-
-_MAX_MINUTES = 2000 * 60
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,46 +104,3 @@ class RecordDeclaration:
             raise ValidationError(
                 {"declared_on": UserError(N_("A change is declared after it took place: check the date."))}
             )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SaveHours:
-    """Add volunteer hours for a committee, an event or a task, or update the entry with ``hours_id``."""
-
-    person_id: int | None
-    given_on: date | None
-    minutes: int | None
-    organisation_id: int | None = None
-    body_id: int | None = None
-    event_id: int | None = None
-    task: str = ""
-    hours_id: int | None = None
-    version: int | None = None
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        if self.person_id is None:
-            check.add_error("person_id", N_("Choose the person who gave the time."))
-        if self.given_on is None:
-            check.add_error("given_on", N_("Give the day."))
-        if self.minutes is None or not 0 < self.minutes <= _MAX_MINUTES:
-            check.add_error("minutes", N_("Type a duration, for example 2 h 30 or 1,5."))
-        if self.body_id is None and self.event_id is None and not self.task.strip():
-            check.add_error("task", N_("Say what the time was given to: a body, an event or a task."))
-        check.finish()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SetHourRate:
-    """Set the value of a volunteer hour from a date on; without ``amount``, delete that date's rate."""
-
-    since: date | None
-    amount: Decimal | None
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.require("since", N_("Give the day."))
-        check.check_years()
-        if self.amount is not None and self.amount <= 0:
-            check.add_error("amount", N_("An hour is worth more than nothing: type its amount."))
-        check.finish()

@@ -1,12 +1,11 @@
-"""Define the ORM models of committees, mandates, volunteer hours and declarations."""
+"""Define the ORM models of committees, mandates and declarations."""
 
 from datetime import date
-from decimal import Decimal
 
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.db.column_types import Cents, EnumType
+from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 
@@ -46,31 +45,6 @@ class Mandate(Record):
     ratified_on: Mapped[date | None] = mapped_column(default=None)
     end_reason: Mapped[str] = mapped_column(default="")
     signature: Mapped[SignaturePower | None] = mapped_column(EnumType(SignaturePower), default=None)
-
-
-class VolunteerHours(Record):
-    """Store the minutes that a person volunteered for a committee, an event or a task (10.2)."""
-
-    __tablename__ = "hours_given"
-
-    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
-    body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
-    event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
-    given_on: Mapped[date] = mapped_column(index=True)
-    minutes: Mapped[int]
-    task: Mapped[str] = mapped_column(default="")
-    is_from_presence: Mapped[bool] = mapped_column(default=False)
-
-
-class HourRate(Record):
-    """Store the value of a volunteer hour from a date on (NET-52)."""
-
-    __tablename__ = "hour_rate"
-    __extra__ = (UniqueConstraint("since"),)
-
-    since: Mapped[date]
-    amount: Mapped[Decimal] = mapped_column(Cents)
 
 
 class Declaration(Record):

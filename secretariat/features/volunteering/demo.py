@@ -11,7 +11,6 @@ from typing import Any
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import iter_monthly_dates
-from secretariat.features.committees.commands import SaveHours, SetHourRate
 from secretariat.features.committees.demo import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent
@@ -19,6 +18,8 @@ from secretariat.features.events.rules import EventKind, RegistrationState
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import State
 from secretariat.features.recurrence.rules import NthWeekday
+from secretariat.features.volunteering.commands import SaveHours, SetHourRate
+from secretariat.features.volunteering.service import VolunteeringService
 
 _SEED = 53
 # By kind of event: (task, number of volunteers, minutes each).
@@ -49,8 +50,10 @@ def create_demo_hours(
 ) -> None:
     """Record the volunteer hours that members gave at events and the board gave between meetings."""
     if profile.currency != "EUR":
-        services.committees.set_hour_rate(SetHourRate(since=date(today.year - 2, 1, 1), amount=Decimal(1_000)))
-    services.committees.add_hours_in_bulk(
+        services.service(VolunteeringService).set_hour_rate(
+            SetHourRate(since=date(today.year - 2, 1, 1), amount=Decimal(1_000))
+        )
+    services.service(VolunteeringService).add_hours_in_bulk(
         [*_iter_event_hours(services, events), *_iter_board_hours(profile, board, today)]
     )
 
@@ -91,13 +94,13 @@ def record_attendance_hours(services: Any, years: range, pending_count: int = 0)
         pending_count: Number of the last year's latest meetings left for the user to record.
     """
     for year in years:
-        occasions = services.presence_hours.occasions(year)
+        occasions = services.service(VolunteeringService).occasions(year)
         if keys := {
             occasion.key
             for occasion in (occasions[:-pending_count] if pending_count and year == years[-1] else occasions)
             if occasion.minutes
         }:
-            services.presence_hours.record_hours(year, keys)
+            services.service(VolunteeringService).record_hours(year, keys)
 
 
 def link_demo_subsidiaries(services: Any, profile: DemoProfile, board_party_ids: set[int]) -> None:

@@ -12,13 +12,7 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import (
-    EndMandate,
-    RecordDeclaration,
-    SaveCommittee,
-    SaveHours,
-    SaveMandate,
-)
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteeWarningKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.service import NotCoOptedError
@@ -29,6 +23,8 @@ from secretariat.features.committees.service.mandate_validation import (
 )
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.events.service import EventInUseError
+from secretariat.features.volunteering.commands import SaveHours
+from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.services.committee_terms import company, create_board, person
 from tests.helpers.tables import assert_undoable
 
@@ -295,21 +291,21 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
 
     def save(minutes: int, on: date, **more: object) -> int:
         values: dict[str, object] = {"person_id": ali, "given_on": on, "minutes": minutes, **more}
-        return app.committees.save_hours(SaveHours(**values))  # type: ignore[arg-type]
+        return app.service(VolunteeringService).save_hours(SaveHours(**values))  # type: ignore[arg-type]
 
     first = assert_undoable(app, lambda: save(90, date(2027, 1, 31), body_id=board, organisation_id=member))
     save(45, date(2027, 12, 31), task=" Mise sous  pli ")
     save(600, date(2026, 12, 31), task="Autre année")
     assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
-    assert [(row.minutes, row.body or row.task) for row in app.committees.hours(2027)] == [
+    assert [(row.minutes, row.body or row.task) for row in app.service(VolunteeringService).hours(2027)] == [
         (45, "Mise sous pli"),
         (120, "Conseil"),
     ]
-    assert [(row.name, row.minutes) for row in app.committees.hours_by_member(2027)] == [
+    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_by_member(2027)] == [
         ("Abeille", 120),
         ("Ali Zeller", 45),
     ]
-    assert_undoable(app, lambda: app.committees.remove_hours(first))
+    assert_undoable(app, lambda: app.service(VolunteeringService).remove_hours(first))
     with pytest.raises(ValidationError) as refused:
         SaveHours(person_id=None, given_on=None, minutes=0)
     assert set(refused.value.errors) == {"person_id", "given_on", "minutes", "task"}
@@ -319,8 +315,10 @@ def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
     create_board(app)
     ali = person(app, "Ali Zeller")
     entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
-    assert_undoable(app, lambda: app.committees.add_hours_in_bulk(entries))
-    assert [(row.name, row.minutes) for row in app.committees.hours_by_member(2027)] == [("Ali Zeller", 90)]
+    assert_undoable(app, lambda: app.service(VolunteeringService).add_hours_in_bulk(entries))
+    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_by_member(2027)] == [
+        ("Ali Zeller", 90)
+    ]
 
 
 def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Application) -> None:
@@ -332,13 +330,16 @@ def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Applicati
         )
     )
     for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event})):
-        app.committees.save_hours(
+        app.service(VolunteeringService).save_hours(
             SaveHours(person_id=ali, organisation_id=member, given_on=date(2027, 5, 12), minutes=minutes, **given_to)
         )
-    assert [(row.body, row.event) for row in app.committees.hours(2027)] == [("", "Salon"), ("Conseil", "")]
-    (total,) = app.committees.hours_by_member(2027)
+    assert [(row.body, row.event) for row in app.service(VolunteeringService).hours(2027)] == [
+        ("", "Salon"),
+        ("Conseil", ""),
+    ]
+    (total,) = app.service(VolunteeringService).hours_by_member(2027)
     assert (total.name, total.minutes) == ("Abeille", 570)
-    assert app.committees.hours_by_member(2026) == ()
+    assert app.service(VolunteeringService).hours_by_member(2026) == ()
     with pytest.raises(EventInUseError):
         app.events.delete_event(event)
 

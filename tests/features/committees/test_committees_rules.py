@@ -16,9 +16,9 @@ from secretariat.features.committees.rules.mandate_terms_and_deadlines import (
     compute_planned_end,
     compute_renewal_lots,
     count_successive_terms,
-    parse_duration_minutes,
 )
 from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.volunteering.rules import parse_duration_minutes
 
 
 @pytest.mark.parametrize(

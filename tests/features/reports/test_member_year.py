@@ -19,7 +19,7 @@ from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.db.store import Store
-from secretariat.features.committees.commands import SaveCommittee, SaveHours, SaveMandate
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules import EventKind, EventState, RegistrationState
@@ -27,6 +27,8 @@ from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.rules import Channel
 from secretariat.features.reports.pdf.member_year_summary import compute_figure_box_widths
 from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY, YearSummaryUnavailableError
+from secretariat.features.volunteering.commands import SaveHours
+from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import MM
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, flat, render_grey_page, texts
@@ -121,7 +123,7 @@ def test_each_figure_of_the_184_pages_is_that_of_the_tables(demonstration: Path,
 def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Application) -> None:
     firm, nadia = create_debtors(app)["Horizon"], person(app, "Nadia Nasri")
     club = app.committees.save_committee(SaveCommittee(name="Club Cyber", kind=CommitteeKind.CLUB))
-    app.committees.save_hours(
+    app.service(VolunteeringService).save_hours(
         SaveHours(person_id=nadia, organisation_id=firm, given_on=MARCH, minutes=840, body_id=club)
     )
     for month in (2, 3):
@@ -164,7 +166,7 @@ def test_the_box_of_the_hours_widens_for_the_name_of_a_body(app: Application) ->
     body = app.committees.save_committee(
         SaveCommittee(name="Commission des relations extérieures", kind=CommitteeKind.COMMISSION)
     )
-    app.committees.save_hours(
+    app.service(VolunteeringService).save_hours(
         SaveHours(person_id=nadia, organisation_id=firm, given_on=MARCH, minutes=840, body_id=body)
     )
     event(app, "Soirée", MARCH, (firm, "Luc Morin"))
@@ -232,7 +234,9 @@ def test_a_person_is_spoken_to_alone_and_a_newcomer_of_a_first_year(app: Applica
 def test_who_objects_to_being_named_is_counted_and_not_named(app: Application) -> None:
     firm, shy = create_debtors(app)["Horizon"], person(app, "Nadia Nasri")
     app.members.add_consent(AddConsent(party_id=shy, purpose="publication", given_on=MARCH, is_refused=True))
-    app.committees.save_hours(SaveHours(person_id=shy, organisation_id=firm, given_on=MARCH, minutes=60, task="Stand"))
+    app.service(VolunteeringService).save_hours(
+        SaveHours(person_id=shy, organisation_id=firm, given_on=MARCH, minutes=60, task="Stand")
+    )
     event(app, "Soirée", MARCH, (firm, "Nadia Nasri", shy), (firm, "Luc Morin"))
     text = page(app, firm)
     assert "2 fois, à deux, et vous avez donné 1 heure à l’association" in text

@@ -19,24 +19,24 @@ from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.committees.commands import SaveCommittee, SaveHours, SaveMandate, SetHourRate
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.committees.rules.volunteer_valuation import (
-    VolunteerRate,
-    compute_time_value,
-    round_to_quarter_hour,
-    sum_volunteer_hours,
-)
-from secretariat.features.committees.service.volunteer_hours import NoHoursError
-from secretariat.features.committees.volunteer_hours_text import format_hours_summary, format_rate_warning
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.live_meeting.service.volunteer_hours_from_attendance import NoHoursToRecordError
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.volunteering.commands import SaveHours, SetHourRate
+from secretariat.features.volunteering.rules import (
+    VolunteerRate,
+    compute_time_value,
+    round_to_quarter_hour,
+    sum_volunteer_hours,
+)
+from secretariat.features.volunteering.service import NoHoursError, NoHoursToRecordError, VolunteeringService
+from secretariat.features.volunteering.text import format_hours_summary, format_rate_warning
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.committee_terms import company, create_board, person
 from tests.helpers.tables import assert_undoable
@@ -46,7 +46,9 @@ pytestmark = pytest.mark.both_databases
 
 def give(app: Application, who: int, *lines: tuple[date, float]) -> None:
     for on, hours in lines:
-        app.committees.save_hours(SaveHours(person_id=who, given_on=on, minutes=int(hours * 60), task="Salon"))
+        app.service(VolunteeringService).save_hours(
+            SaveHours(person_id=who, given_on=on, minutes=int(hours * 60), task="Salon")
+        )
 
 
 def read(file: Path) -> str:
@@ -82,13 +84,13 @@ def test_a_meeting_lasted_what_its_minutes_say(app: Application, ends: time | No
     opened = datetime(2027, 3, 9, 11, 10, tzinfo=UTC)
     with app.store.write("Sat") as unit:
         unit.add(LiveMeeting(meeting_id=1, opened_at=opened, closed_at=opened + timedelta(minutes=lasted)))
-    assert [occasion.minutes for occasion in app.presence_hours.occasions(2027)] == [minutes]
+    assert [occasion.minutes for occasion in app.service(VolunteeringService).occasions(2027)] == [minutes]
 
 
 def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
-    app.committees.print_hours_annex(tmp_path / "a.pdf", 2026)
+    app.service(VolunteeringService).print_hours_annex(tmp_path / "a.pdf", 2026)
     text = read(tmp_path / "a.pdf")
     assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
     assert "Zeller" not in text
@@ -101,7 +103,7 @@ def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app
 def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
-    year = app.committees.hours_year(2026)
+    year = app.service(VolunteeringService).hours_year(2026)
     assert [str(entry.worth) for entry in year.entries] == ["125.10", "738.60", "480.80"]
     assert (sum_volunteer_hours(year.entries).worth, sum_volunteer_hours(year.entries).fte) == (
         Decimal("1344.50"),
@@ -114,15 +116,17 @@ def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: 
 def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: Application) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
-    assert "vérifiez" in format_rate_warning(app.committees.hours_year(2027))
+    assert "vérifiez" in format_rate_warning(app.service(VolunteeringService).hours_year(2027))
     since = date(2026, 3, 1)
-    assert_undoable(app, lambda: app.committees.set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76"))))
-    assert [str(entry.worth) for entry in app.committees.hours(2026)] == ["15.76", "12.02"]
-    assert format_rate_warning(app.committees.hours_year(2027)) == ""
-    app.committees.set_hour_rate(SetHourRate(since=since, amount=None))
-    assert [str(entry.worth) for entry in app.committees.hours(2026)] == ["12.51", "12.02"]
+    assert_undoable(
+        app, lambda: app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76")))
+    )
+    assert [str(entry.worth) for entry in app.service(VolunteeringService).hours(2026)] == ["15.76", "12.02"]
+    assert format_rate_warning(app.service(VolunteeringService).hours_year(2027)) == ""
+    app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=None))
+    assert [str(entry.worth) for entry in app.service(VolunteeringService).hours(2026)] == ["12.51", "12.02"]
     with pytest.raises(ValidationError):
-        app.committees.set_hour_rate(SetHourRate(since=since, amount=None))
+        app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=None))
     with pytest.raises(ValidationError) as refused:
         SetHourRate(since=None, amount=Decimal(0))
     assert set(refused.value.errors) == {"since", "amount"}
@@ -131,12 +135,12 @@ def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: A
 def test_in_francs_hours_have_no_worth_until_a_rate_in_whole_francs_is_set(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Lagon", city="Nouméa", currency="XPF"))
     give(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
-    assert sum_volunteer_hours(app.committees.hours(2026)) == (15, 0, 15)
-    assert "Aucun taux" in format_rate_warning(app.committees.hours_year(2026))
+    assert sum_volunteer_hours(app.service(VolunteeringService).hours(2026)) == (15, 0, 15)
+    assert "Aucun taux" in format_rate_warning(app.service(VolunteeringService).hours_year(2026))
     with pytest.raises(ValidationError):
-        app.committees.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
-    app.committees.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
-    assert sum_volunteer_hours(app.committees.hours(2026)) == (15, 248, 0)
+        app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
+    app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
+    assert sum_volunteer_hours(app.service(VolunteeringService).hours(2026)) == (15, 248, 0)
 
 
 @given(st.integers(1, 6000), st.integers(1, 20_000))
@@ -149,31 +153,33 @@ def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: i
 
 def test_tv_net_10_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
     board_of(app, 11)
-    (occasion,) = app.presence_hours.occasions(2027)
-    assert assert_undoable(app, lambda: app.presence_hours.record_hours(2027, {occasion.key})) == 22 * 60
-    assert ("Abeille", 120) in [(entry.name, entry.minutes) for entry in app.committees.hours_by_member(2027)]
-    app.committees.remove_hours(app.committees.hours(2027)[0].id)
-    assert app.presence_hours.occasions(2027) == ()
+    (occasion,) = app.service(VolunteeringService).occasions(2027)
+    assert assert_undoable(app, lambda: app.service(VolunteeringService).record_hours(2027, {occasion.key})) == 22 * 60
+    assert ("Abeille", 120) in [
+        (entry.name, entry.minutes) for entry in app.service(VolunteeringService).hours_by_member(2027)
+    ]
+    app.service(VolunteeringService).remove_hours(app.service(VolunteeringService).hours(2027)[0].id)
+    assert app.service(VolunteeringService).occasions(2027) == ()
     with pytest.raises(NoHoursToRecordError):
-        app.presence_hours.record_hours(2027, {occasion.key})
+        app.service(VolunteeringService).record_hours(2027, {occasion.key})
 
 
 def test_who_has_a_line_typed_for_the_sitting_is_not_counted_twice(app: Application) -> None:
     board_of(app, 3)
-    (occasion,) = app.presence_hours.occasions(2027)
-    app.committees.save_hours(
+    (occasion,) = app.service(VolunteeringService).occasions(2027)
+    app.service(VolunteeringService).save_hours(
         SaveHours(person_id=occasion.people[0][0], given_on=occasion.on, minutes=30, body_id=occasion.body_id)
     )
-    assert app.presence_hours.record_hours(2027, {occasion.key}) == 2 * 120
+    assert app.service(VolunteeringService).record_hours(2027, {occasion.key}) == 2 * 120
 
 
 def test_no_length_is_guessed_for_a_meeting_without_an_end(app: Application) -> None:
     board_of(app, 2, ends=None)
-    (occasion,) = app.presence_hours.occasions(2027)
+    (occasion,) = app.service(VolunteeringService).occasions(2027)
     with pytest.raises(NoHoursToRecordError):
-        app.presence_hours.record_hours(2027, {occasion.key})
-    assert app.presence_hours.record_hours(2027, {occasion.key}, 90) == 2 * 90
-    assert not app.presence_hours.occasions(2027)
+        app.service(VolunteeringService).record_hours(2027, {occasion.key})
+    assert app.service(VolunteeringService).record_hours(2027, {occasion.key}, 90) == 2 * 90
+    assert not app.service(VolunteeringService).occasions(2027)
 
 
 @pytest.mark.parametrize(("kind", "count"), [(CommitteeKind.CLUB, 1), (CommitteeKind.COMMISSION, 2)])
@@ -201,7 +207,7 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
                     state=RegistrationState.PRESENT,
                 )
             )
-    (occasion,) = app.presence_hours.occasions(2027)
+    (occasion,) = app.service(VolunteeringService).occasions(2027)
     assert (occasion.minutes, [person_id for person_id, _firm in occasion.people]) == (90, people[:count])
 
 
@@ -209,18 +215,18 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     create_board(app)
     file, ali = tmp_path / "a.pdf", person(app, "Ali Zeller")
     with pytest.raises(NoHoursError):
-        app.committees.print_hours(file, 2026)
+        app.service(VolunteeringService).print_hours(file, 2026)
     with pytest.raises(NoHoursError):
-        app.committees.print_hours_annex(file, 2026)
+        app.service(VolunteeringService).print_hours_annex(file, 2026)
     give(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
     give(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
-    assert app.committees.print_hours(file, 2026) == 2
+    assert app.service(VolunteeringService).print_hours(file, 2026) == 2
     assert (
         "J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
         "31 décembre 2026, selon le détail ci-dessus."
     ) in read(file)
     assert "02/03/2026 Salon 2 h 30" in read(file)
-    assert app.committees.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
+    assert app.service(VolunteeringService).print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
     assert "Arvenne atteste que Ali Zeller" not in read(file)
     assert "Ali Zeller lui a donné" in read(file)
 
@@ -232,14 +238,14 @@ def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Pat
         own.year_kind, own.year_start_month = MembershipYearKind.FIXED, 9
     give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
-        app.committees.print_hours_annex(file := tmp_path / "a.pdf", year)
+        app.service(VolunteeringService).print_hours_annex(file := tmp_path / "a.pdf", year)
         assert ("bénévolat en 2026-2027" in read(file), "7 heures" in read(file)) == (True, True)
 
 
 def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp_path: Path) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), *((date(2026, 6, day), 13.25) for day in range(1, 14)))
-    app.committees.print_hours_annex(tmp_path / "a.pdf", 2026)
+    app.service(VolunteeringService).print_hours_annex(tmp_path / "a.pdf", 2026)
     text = read(tmp_path / "a.pdf")
     assert "12,31 € 172 h 15 2 120,40 €" in text
     assert "Total 172 h 15 2 120,40 €" in text

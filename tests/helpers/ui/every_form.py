@@ -42,9 +42,7 @@ from secretariat.features.charters.ui.charter_and_signature_forms import (
     open_charter_dialog,
 )
 from secretariat.features.committees.ui.committee_and_mandate_editors import CommitteeEditor, MandateEditor
-from secretariat.features.committees.ui.hours_suggestions_and_rate import RateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
-from secretariat.features.committees.ui.volunteer_hours_page import HoursEditor
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_debtor_note_form,
@@ -109,6 +107,7 @@ from secretariat.features.privacy.ui.personal_data_main_dialog import open_priva
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_note_dialog, open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
+from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.shell.main_window import MainWindow

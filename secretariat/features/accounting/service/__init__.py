@@ -25,6 +25,7 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.accounting import queries
 from secretariat.features.accounting.commands import SetAccountNumbers
 from secretariat.features.accounting.documents import AccountantArchive
+from secretariat.features.accounting.hookspecs import VOLUNTEER_TIME
 from secretariat.features.accounting.models import AccountantExport, AccountNumber
 from secretariat.features.accounting.queries.closing_checks import build_ticket_issues
 from secretariat.features.accounting.rows import (
@@ -32,14 +33,13 @@ from secretariat.features.accounting.rows import (
     AccountingDocumentKind,
     PeriodAccounts,
     PeriodTicketRow,
-    VolunteerPeriodRow,
 )
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.service.period_locks import PeriodLockActions
 from secretariat.features.accounting.text import format_accounting_period
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.association.queries import load_logo
+from secretariat.features.association.queries import load_enabled_features, load_logo
 
 
 class EmptyPeriodError(UserError):
@@ -55,20 +55,17 @@ class AccountingService(PeriodLockActions):
         self,
         store: Store,
         *,
-        volunteered: Callable[[Session, date, date], tuple[VolunteerPeriodRow, ...]],
         load_unbanked_tickets: Callable[[Session, date, date], Decimal],
         places: Callable[[Session, date, date], tuple[PeriodTicketRow, ...]],
     ) -> None:
         """Store the period queries supplied by higher-level features.
 
         Args:
-            volunteered: Loads the volunteer time per hourly rate.
             for_places: Loads the ticket money that is in no account.
             places: Loads the ticket payments.
         """
         super().__init__(store)
-        self._load_volunteer_time, self._load_unbooked_ticket_total, self._load_tickets = (
-            volunteered,
+        self._load_unbooked_ticket_total, self._load_tickets = (
             load_unbanked_tickets,
             places,
         )
@@ -82,9 +79,9 @@ class AccountingService(PeriodLockActions):
         accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
         gaps = (*accounts.gaps, *build_ticket_issues(self._load_unbooked_ticket_total(unit.session, *accounts.span)))
         tickets = self._load_tickets(unit.session, *accounts.span)
-        return replace(
-            accounts, gaps=gaps, tickets=tickets, volunteered=self._load_volunteer_time(unit.session, *accounts.span)
-        )
+        loaders = VOLUNTEER_TIME.enabled(load_enabled_features(unit.session))
+        volunteered = tuple(period for load in loaders for period in load(unit.session, *accounts.span))
+        return replace(accounts, gaps=gaps, tickets=tickets, volunteered=volunteered)
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
         """Save the account numbers used by the accountant; they apply to all periods."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -61,21 +60,3 @@ def compute_declaration_deadline(changed_on: date, territory: Territory) -> Decl
     """Compute the deadline for declaring a change of officers: three calendar months (AG-38, TV-AG-08)."""
     target = add_months(changed_on, DECLARATION_MONTHS)
     return DeclarationDeadline(target=target, rolled=next_working_day(target, territory.value))
-
-
-_HOURS = re.compile(r"(\d{1,4})\s*(?:h|:)\s*([0-5]\d)?\s*(?:min|mn)?")
-_PLAIN = re.compile(r"(\d{1,4})(?:[.,](\d{1,2}))?\s*(?:heures?)?")
-_MINUTES = re.compile(r"(\d{1,5})\s*(?:min|mn|minutes?)")
-
-
-def parse_duration_minutes(text: str) -> int | None:
-    """Parse « 2 h 30 », « 2:30 », « 1,5 » (hours) or « 45 min » into minutes; None if invalid."""
-    typed = " ".join(text.lower().split())
-    if match := _MINUTES.fullmatch(typed):
-        return int(match[1])
-    if match := _HOURS.fullmatch(typed):
-        return int(match[1]) * 60 + int(match[2] or 0)
-    if match := _PLAIN.fullmatch(typed):
-        hundredths = int((match[2] or "0").ljust(2, "0"))
-        return int(match[1]) * 60 + (hundredths * 60 + 50) // 100
-    return None

@@ -12,7 +12,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.base_service import query_method
+from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.committees import documents, queries
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.documents.officers_list_pdf import write_officers
@@ -25,7 +25,6 @@ from secretariat.features.committees.service.mandate_validation import (
     load_predecessor,
     resolve_planned_end,
 )
-from secretariat.features.committees.service.volunteer_hours import VolunteerHoursActions
 from secretariat.features.members.models import Party
 
 
@@ -45,8 +44,8 @@ class MandateDateOrderError(UserError):
     """Raised when a mandate would end or be ratified before it starts."""
 
 
-class CommitteesService(VolunteerHoursActions):
-    """Provide one method per action on committees, mandates, declarations and volunteer hours."""
+class CommitteesService(BaseService):
+    """Provide one method per action on committees, mandates and declarations."""
 
     person_choices = query_method(queries.load_person_choices)
     officers_change = query_method(officers_and_declarations.load_officers_change)

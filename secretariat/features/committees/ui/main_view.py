@@ -19,26 +19,19 @@ from secretariat.core.routes import CommitteeRoute, CommitteesRoute
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration
-from secretariat.features.committees.rows import (
-    AnnualVolunteerHours,
-    CommitteePersonChoice,
-    CommitteeRow,
-    DeclarationRow,
-    HoursRow,
-    MandateRow,
-    VolunteerOccasion,
-)
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, DeclarationRow, MandateRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.service import CommitteesService
-from secretariat.features.committees.ui.commission_detail_page import ClubPage
 from secretariat.features.committees.ui.committee_and_mandate_editors import CommitteeEditor, MandateEditor
-from secretariat.features.committees.ui.hours_suggestions_and_rate import RateEditor
 from secretariat.features.committees.ui.mandate_columns import build_mandate_columns
 from secretariat.features.committees.ui.overview_page import CommitteeOverviewData, CommitteeOverviewPage
-from secretariat.features.committees.ui.volunteer_hours_page import HoursEditor, HoursPage
 from secretariat.features.events.rows import EventRow
 from secretariat.features.events.rules import EventState
 from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow, VolunteerOccasion
+from secretariat.features.volunteering.service import VolunteeringService
+from secretariat.features.volunteering.ui.commissions import ClubPage
+from secretariat.features.volunteering.ui.hours import HoursEditor, HoursPage, RateEditor
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
@@ -103,8 +96,8 @@ def load_committees_view_data(app: Application, year: int | None, on: date | Non
             declarations=app.committees.declarations(today),
             absences=app.meetings.absences(today),
         ),
-        hours=app.committees.hours_year(year),
-        occasions=app.presence_hours.occasions(year),
+        hours=app.service(VolunteeringService).hours_year(year),
+        occasions=app.service(VolunteeringService).occasions(year),
         events=tuple(event for event in reversed(events) if event.state is not EventState.CANCELLED),
         year=year,
         on=on,
@@ -222,8 +215,8 @@ class CommitteesView(MeetingSubview):
         saved: tuple[tuple[RecordEditor, Callable[[Any], Any]], ...] = (
             (self.mandate_editor, service.save_mandate),
             (self.committee_editor, service.save_committee),
-            (self.hours_editor, service.save_hours),
-            (self.rate_editor, service.set_hour_rate),
+            (self.hours_editor, self._app.service(VolunteeringService).save_hours),
+            (self.rate_editor, self._app.service(VolunteeringService).set_hour_rate),
         )
         for editor, save in saved:
             editor.recorded.connect(partial(editor.execute_command, self._context, call=save))
@@ -377,7 +370,7 @@ class CommitteesView(MeetingSubview):
 
     def _remove_hours(self, entries: Sequence[HoursRow]) -> None:
         for entry in entries:
-            self._run_action(partial(self._app.committees.remove_hours, entry.id, entry.version))
+            self._run_action(partial(self._app.service(VolunteeringService).remove_hours, entry.id, entry.version))
 
     def _ratify(self, mandate_id: int) -> None:
         if self._loaded is not None:

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import Column
 
 from secretariat.db.model_base import Base
-from secretariat.features.committees.models import Mandate, VolunteerHours
+from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due, Invoice, Payment
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.models import Message
@@ -36,6 +36,7 @@ from secretariat.features.objectives.models import Action
 from secretariat.features.privacy.models import DataRequest, RetentionExtension
 from secretariat.features.projects.models import Project, ProjectPartner, Review
 from secretariat.features.tasks.models import Note
+from secretariat.features.volunteering.models import VolunteerHours
 
 
 class OnMerge(enum.Enum):

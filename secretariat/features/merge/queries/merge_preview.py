@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import format_list, format_money, format
 from secretariat.core.text_normalization import name_key
 from secretariat.db.model_base import Record
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.models import Mandate, VolunteerHours
+from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due, Invoice, Payment
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.dues.queries.balance_sql import LATEST
@@ -45,6 +45,7 @@ from secretariat.features.merge.queries.meetings_protected_from_merge import (
 from secretariat.features.merge.rows import DuplicateDueOption, DuplicateDues, MergeEffect, MergePreview
 from secretariat.features.merge.rules import MergeBlockedByMeetingError
 from secretariat.features.tasks.models import Note, PartyFile, Task
+from secretariat.features.volunteering.models import VolunteerHours
 
 _Shared = Sequence[tuple[ContactRow, ContactRow]]
 

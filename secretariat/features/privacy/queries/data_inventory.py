@@ -14,7 +14,7 @@ from secretariat.features.accounting.models import AccountantExport, AccountNumb
 from secretariat.features.association import models as association
 from secretariat.features.bank import models as bank
 from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature, LobbyingApproach
-from secretariat.features.committees.models import Committee, Declaration, HourRate, Mandate, VolunteerHours
+from secretariat.features.committees.models import Committee, Declaration, Mandate
 from secretariat.features.dues import models as dues
 from secretariat.features.dues.models import Due, Invoice, Payment
 from secretariat.features.events import models as events
@@ -54,6 +54,7 @@ from secretariat.features.projects import models as projects
 from secretariat.features.related_members.models import RelatedMembersSettings
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.features.tasks.models import Note, PartyFile, Task
+from secretariat.features.volunteering.models import HourRate, VolunteerHours
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
 _NAME, _NUMBER, _EMAIL, _REASON = N_("Name"), N_("Number"), N_("E-mail"), N_("Reason")

@@ -20,7 +20,7 @@ from secretariat.core.text_normalization import NamesakeGroups, has_same_words, 
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.charters.models import CharterSignature
-from secretariat.features.committees.models import Committee, Mandate, VolunteerHours
+from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
 from secretariat.features.dues.models import Due, Invoice, Payment
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
@@ -39,6 +39,7 @@ from secretariat.features.privacy.queries.deleted_rows_from_history import load_
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
 from secretariat.features.tasks.models import Note
+from secretariat.features.volunteering.models import VolunteerHours
 
 _GOVERNING_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 _OUTSIDER_ID_BASE = -(2**30)  # below the ids of guests and deleted records

@@ -15,7 +15,6 @@ from secretariat.core.text_normalization import split_words
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.queries.volunteer_hours import load_hours_between
 from secretariat.features.committees.rules import is_mandate_active
 from secretariat.features.dues.queries import load_year_dues
 from secretariat.features.events.models import Event, Registration
@@ -36,6 +35,7 @@ from secretariat.features.reports.rows.member_year_summary import (
     MemberYear,
     OpenEvent,
 )
+from secretariat.features.volunteering.queries import load_hours_between
 
 _POSTAL_DELAY = timedelta(days=3)
 

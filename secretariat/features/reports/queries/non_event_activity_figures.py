@@ -12,7 +12,6 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.charters.queries import load_signatory_organisations
-from secretariat.features.committees.queries.volunteer_hours import load_hours_between
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.meetings.decisions.rules import DecisionState
 from secretariat.features.members.models import Party
@@ -33,6 +32,7 @@ from secretariat.features.reports.rows import FigureSourceLine
 from secretariat.features.reports.rules import SourceLineKind
 from secretariat.features.tasks.models import Note
 from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.volunteering.queries import load_hours_between
 
 
 def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.committees.rows import HoursRow
+from secretariat.features.volunteering.rows import HoursRow
 
 
 class MemberEventVisit(NamedTuple):

@@ -10,7 +10,6 @@ from itertools import pairwise
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING
-from secretariat.features.committees.rules.volunteer_valuation import FULL_TIME_HOURS
 from secretariat.features.events.rules.kind_keys_and_labels import PLURALS, format_kind_plural
 from secretariat.features.reports.rows import AnnualReport, FigureSourceLine, IndicatorFigure
 from secretariat.features.reports.rules import (
@@ -22,6 +21,7 @@ from secretariat.features.reports.rules import (
     compute_per_mille_shares,
     compute_percent_change,
 )
+from secretariat.features.volunteering.rules import FULL_TIME_HOURS
 
 NO_FIGURES = N_("The file holds no figures for {year}.")
 _FULL_TIME_MINUTES = FULL_TIME_HOURS * 60

@@ -11,11 +11,11 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.rows import Stationery
-from secretariat.features.committees.rows import HoursRow
-from secretariat.features.committees.volunteer_hours_text import format_hours
 from secretariat.features.events.rules.kind_keys_and_labels import format_kind_plural
 from secretariat.features.members.rules import Gender, infer_gender
 from secretariat.features.reports.rows.member_year_summary import MemberEventVisit, MemberYear
+from secretariat.features.volunteering.rows import HoursRow
+from secretariat.features.volunteering.text import format_hours
 
 
 def format_span_years(span: AccountingPeriod) -> str:

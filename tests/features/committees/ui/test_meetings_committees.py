@@ -15,6 +15,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, page, sample, settle  # noqa: F401
@@ -235,14 +236,14 @@ def test_hours_are_given_to_an_event_on_its_day(page: MeetingsPage, app: Applica
     assert_no_cut_text(page.committees, allow_elided=True)
     editor.submit()
     settle()
-    (entry,) = app.committees.hours(2027)
+    (entry,) = app.service(VolunteeringService).hours(2027)
     assert (entry.event, entry.given_on, entry.body_id) == ("Salon du numérique", day, None)
     page.committees.hours.entry_requested.emit(entry)
     assert editor.event_field.value() == event
     editor.form.set_values({"body_id": body})
     editor.submit()
     settle()
-    (entry,) = app.committees.hours(2027)
+    (entry,) = app.service(VolunteeringService).hours(2027)
     assert (entry.event_id, entry.body_id) == (event, body)
     assert [line.row.minutes for line in page.committees.hours.sums.shown_rows()] == [480]
 

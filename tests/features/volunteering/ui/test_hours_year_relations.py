@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 from secretariat.core.routes import CommitteesRoute, MeetingRoute, MembersRoute, YearReportRoute
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY
+from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.ui.screens import assembly, get_app
@@ -37,7 +38,10 @@ def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
 ) -> None:
     app, hours = get_app(opened), page_at(opened, CommitteesRoute(hours=True)).committees.hours
     year = app.today.year
-    waiting, before = app.presence_hours.occasions(year), len(app.committees.hours(year))
+    waiting, before = (
+        app.service(VolunteeringService).occasions(year),
+        len(app.service(VolunteeringService).hours(year)),
+    )
     if not waiting:
         pytest.skip("in the first days of a year nothing was held yet")
     assert hours.proposal.isVisible()

@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
 from datetime import date
 from pathlib import Path
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_duration, format_short_date
 from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_association, load_stationery
 from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
-from secretariat.features.committees.commands import SaveHours, SetHourRate
-from secretariat.features.committees.documents import volunteer_hours
-from secretariat.features.committees.models import HourRate, VolunteerHours
-from secretariat.features.committees.queries import volunteer_hours as queries
 from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.meetings.live_meeting.queries import load_meeting_durations
 from secretariat.features.members.models import Party
+from secretariat.features.volunteering import documents, queries
+from secretariat.features.volunteering.commands import SaveHours, SetHourRate
+from secretariat.features.volunteering.models import HourRate, VolunteerHours
+from secretariat.features.volunteering.rows import VolunteerOccasion
 from secretariat.pdf.sectioned_summary import write_summaries, write_summary
 
 
@@ -32,7 +33,11 @@ class NoHoursError(UserError):
         super().__init__(N_("No hours are noted for {year}: note some first."), year=str(year))
 
 
-class VolunteerHoursActions(BaseService):
+class NoHoursToRecordError(UserError):
+    """Raised when the hours are already recorded, or their duration is unknown."""
+
+
+class VolunteeringService(BaseService):
     """Record, total and print volunteer hours."""
 
     hours = query_method(queries.load_hours_rows)
@@ -97,12 +102,10 @@ class VolunteerHoursActions(BaseService):
         with self._store.read() as unit:
             year_hours = queries.load_hours_year(unit.session, year)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
-        build_document = (
-            volunteer_hours.build_volunteer_certificate if is_attestation else volunteer_hours.build_timesheet
-        )
+        build_document = documents.build_volunteer_certificate if is_attestation else documents.build_timesheet
         summaries = [
             build_document(lines, year, letter_stationery)
-            for lines in volunteer_hours.group_entries_by_person(year_hours)
+            for lines in documents.group_entries_by_person(year_hours)
             if person_id in (None, lines[0].person_id)
         ]
         if not summaries:
@@ -129,5 +132,51 @@ class VolunteerHoursActions(BaseService):
         if not year_hours.entries:
             raise NoHoursError(period.label)
         return write_summary(
-            target, volunteer_hours.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
+            target, documents.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
         )
+
+    def occasions(self, year: int) -> tuple[VolunteerOccasion, ...]:
+        """Return the meetings and events of a year whose volunteer hours are not recorded yet."""
+        with self._store.read() as unit:
+            return queries.load_unrecorded_occasions(
+                unit.session, year, self._store.clock.now(), load_meeting_durations(unit.session)
+            )
+
+    def record_hours(self, year: int, keys: Collection[str], default_minutes: int = 0) -> int:
+        """Record volunteer hours for each attendee of the chosen occasions; return the total minutes.
+
+        ``default_minutes`` applies to occasions of unknown duration. Raises ``NoHoursToRecordError``.
+        """
+        with self._store.write("") as unit:
+            # Acts as a lock, so two workstations cannot both record.
+            unit.take_number("hours from presences")
+            unrecorded = queries.load_unrecorded_occasions(
+                unit.session, year, unit.now, load_meeting_durations(unit.session)
+            )
+            chosen = [
+                replace(occasion, minutes=occasion.minutes or default_minutes)
+                for occasion in unrecorded
+                if occasion.key in keys and (occasion.minutes or default_minutes > 0)
+            ]
+            if not chosen:
+                raise NoHoursToRecordError(N_("These hours are noted already, or their sitting has no hour of end."))
+            unit.insert_rows(
+                VolunteerHours,
+                [
+                    {
+                        "person_id": person_id,
+                        "organisation_id": organisation_id,
+                        "body_id": occasion.body_id,
+                        "event_id": occasion.event_id,
+                        "given_on": occasion.on,
+                        "minutes": occasion.minutes,
+                        "task": "",
+                        "is_from_presence": True,
+                    }
+                    for occasion in chosen
+                    for person_id, organisation_id in occasion.people
+                ],
+            )
+            minutes = sum(occasion.total_minutes for occasion in chosen)
+            unit.label(N_("{time} noted from presences"), time=format_duration(minutes))
+            return minutes

@@ -19,9 +19,9 @@ from secretariat.core.text_normalization import sort_name
 from secretariat.features.accounting.rows import VolunteerPeriodRow
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
-from secretariat.features.committees.rows import AnnualVolunteerHours, HoursRow
-from secretariat.features.committees.rules.volunteer_valuation import minutes_to_workdays, sum_volunteer_hours
-from secretariat.features.committees.volunteer_hours_text import format_hours, format_hours_purpose, format_rate_warning
+from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
+from secretariat.features.volunteering.rules import minutes_to_workdays, sum_volunteer_hours
+from secretariat.features.volunteering.text import format_hours, format_hours_purpose, format_rate_warning
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_duration, format_money, format_number
-from secretariat.features.committees.rows import AnnualVolunteerHours, HoursRow
-from secretariat.features.committees.rules.volunteer_valuation import (
+from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
+from secretariat.features.volunteering.rules import (
     WAGE_KNOWN_UNTIL,
     VolunteerRate,
     minutes_to_workdays,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
@@ -91,3 +92,21 @@ def minutes_to_workdays(minutes: int, people_count: int = 1) -> Decimal:
 def round_to_quarter_hour(minutes: int) -> int:
     """Round minutes to the nearest quarter of an hour (NET-53)."""
     return (minutes + STEP_MINUTES // 2) // STEP_MINUTES * STEP_MINUTES
+
+
+_HOURS = re.compile(r"(\d{1,4})\s*(?:h|:)\s*([0-5]\d)?\s*(?:min|mn)?")
+_PLAIN = re.compile(r"(\d{1,4})(?:[.,](\d{1,2}))?\s*(?:heures?)?")
+_MINUTES = re.compile(r"(\d{1,5})\s*(?:min|mn|minutes?)")
+
+
+def parse_duration_minutes(text: str) -> int | None:
+    """Parse « 2 h 30 », « 2:30 », « 1,5 » (hours) or « 45 min » into minutes; None if invalid."""
+    typed = " ".join(text.lower().split())
+    if match := _MINUTES.fullmatch(typed):
+        return int(match[1])
+    if match := _HOURS.fullmatch(typed):
+        return int(match[1]) * 60 + int(match[2] or 0)
+    if match := _PLAIN.fullmatch(typed):
+        hundredths = int((match[2] or "0").ljust(2, "0"))
+        return int(match[1]) * 60 + (hundredths * 60 + 50) // 100
+    return None

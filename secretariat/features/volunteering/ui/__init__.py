@@ -1,0 +1,1 @@
+"""Show the commissions, clubs and volunteer hours."""
