@@ -24,3 +24,9 @@ def resources_folder() -> Path:
 def resource_path(*parts: str) -> Path:
     """Return the path of a bundled file from its path components under the resources folder."""
     return resources_folder().joinpath(*parts)
+
+
+@cache
+def read_icon_svg(name: str) -> str:
+    """Read the SVG source of an icon, whose stroke is black."""
+    return resource_path("icons", f"{name}.svg").read_text(encoding="utf-8")

@@ -7,8 +7,8 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QObject, Signal
 
+from secretariat.core.signed_qr_codes import is_code_or_prefix
 from secretariat.core.text_normalization import normalize
-from secretariat.features.association.rules.signed_qr_codes import is_code_or_prefix
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer

@@ -34,6 +34,7 @@ class BarPart:
     text: str = ""
 
 
+@theme.on_restyle
 def clear_pixmap_cache() -> None:
     """Clear the cached pixmaps, after a change of theme or screen."""
     _pixmaps.clear()

@@ -74,7 +74,7 @@ class _ScanFilter(QObject):
 
 def _dispatch_scan(typed: list[tuple[str, FieldRestorer]], focus: QWidget) -> bool:
     """Pass the code that ends the typed keys to the nearest handler; return False if there is no code."""
-    from secretariat.features.association.rules.signed_qr_codes import split_scanned_code
+    from secretariat.core.signed_qr_codes import split_scanned_code
 
     before, code = split_scanned_code("".join(char for char, _restore in typed))
     if not code:

@@ -7,9 +7,9 @@ from functools import cache
 from PySide6.QtCore import QByteArray, QRectF, QSize, Qt
 from PySide6.QtGui import QGuiApplication, QIcon, QPainter, QPixmap
 from PySide6.QtSvg import QSvgRenderer
-from PySide6.QtWidgets import QAbstractButton, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
-from secretariat.core.resources import resource_path
+from secretariat.core.resources import read_icon_svg
 from secretariat.ui import theme
 
 _STROKES = {16: "1.6", 18: "1.55"}
@@ -24,12 +24,6 @@ _KIND_COLOURS = {
     "quiet": "text2",
     "tab": "text2",
 }
-
-
-@cache
-def read_icon_svg(name: str) -> str:
-    """Read the SVG source of an icon, whose stroke is black."""
-    return resource_path("icons", f"{name}.svg").read_text(encoding="utf-8")
 
 
 def icon_pixmap(name: str, token: str, size: int = 16, ratio: float = 1.0) -> QPixmap:
@@ -56,6 +50,12 @@ def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16
     button.setProperty("icon_on", on_token)
     button.setProperty("icon_size", size)
     refresh_icon(button)
+
+
+@theme.on_restyle
+def _refresh_all_icons() -> None:
+    for widget in QApplication.allWidgets():
+        refresh_icon(widget)
 
 
 def refresh_icon(widget: QWidget) -> None:

@@ -14,7 +14,6 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
-from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.pdf.printed_list import Align, PrintedList, write_listing
 from secretariat.pdf.printed_list import PdfColumn as PrintedColumn
 from secretariat.ui.context import UiContext
@@ -117,7 +116,7 @@ def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progre
 def write_list_pdf(app: Application, target: Path, table: ExportableList, progress: Progress | None = None) -> int:
     """Write a list as a PDF with the screen's columns, and return the page count. Runs in a worker thread."""
     listing = PrintedList(
-        letterhead=build_letterhead(app.association.detail(), app.association.logo()),
+        letterhead=app.association.letterhead(),
         title=table.title,
         notes=(format_date(app.clock.today(str(app.zone))), *filter(None, table.notes)),
         columns=tuple(

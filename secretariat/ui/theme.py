@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cache
 from pathlib import Path
 
@@ -9,7 +10,7 @@ from PySide6.QtCore import QObject, QStandardPaths, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontDatabase, QPalette
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.core.resources import resource_path
+from secretariat.core.resources import read_icon_svg, resource_path
 from secretariat.ui.design_tokens_and_stylesheet import high_contrast, load_design_tokens
 
 FAMILY = "Inter"
@@ -66,6 +67,15 @@ def current() -> Theme:
     if _current is None:
         _current = Theme()
     return _current
+
+
+_restyle_callbacks: list[Callable[[], None]] = []
+
+
+def on_restyle(callback: Callable[[], None]) -> Callable[[], None]:
+    """Register a function to call whenever any theme is applied, before widgets are repainted. Use as a decorator."""
+    _restyle_callbacks.append(callback)
+    return callback
 
 
 class Theme(QObject):
@@ -151,7 +161,6 @@ class Theme(QObject):
 
     def restyle(self) -> None:
         """Apply the palette, fonts and style sheet to all widgets, then emit ``changed``."""
-        from secretariat.ui import badge_and_gauge_painting, icons
         from secretariat.ui.design_tokens_and_stylesheet import build_stylesheet
 
         app = _application()
@@ -162,9 +171,9 @@ class Theme(QObject):
         qss = build_stylesheet(self, self._write_icon_files())
         if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
             app.setStyleSheet(qss)
-        badge_and_gauge_painting.clear_pixmap_cache()
+        for callback in _restyle_callbacks:
+            callback()
         for widget in app.allWidgets():
-            icons.refresh_icon(widget)
             widget.update()
         self._is_applying = False
         self.changed.emit()
@@ -231,8 +240,6 @@ class Theme(QObject):
 
     def _write_icon_files(self) -> dict[str, str]:
         """Write the themed icons that a style sheet can only read from files; return their paths by name."""
-        from secretariat.ui.icons import read_icon_svg
-
         specs = {
             "tick": ("check", "on_accent"),
             "dash": ("minus", "on_accent"),

@@ -19,8 +19,7 @@ from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.widgets.basic_controls import format_shortcut
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState
-from secretariat.ui.widgets.table_header import ColumnChooser
-from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.table_view import ColumnChooser, RowTableView
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle
 

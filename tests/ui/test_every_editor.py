@@ -53,7 +53,7 @@ import secretariat.features.meetings.ui.minutes.vote_dialogs
 import secretariat.features.meetings.ui.resolution_editor
 import secretariat.features.member_directory.ui.contact_dialog
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
-import secretariat.features.member_directory.ui.filter_criteria_dialog
+import secretariat.features.member_directory.ui.filter_controller_and_dialog
 import secretariat.features.member_directory.ui.form_value_conversion
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.member_directory.ui.status_and_headcount_dialogs
@@ -936,7 +936,7 @@ BLIND = {
     (secretariat.features.meetings.ui.election_setup_dialog, SaveCandidate),
     (secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
     (secretariat.features.meetings.ui.live_meeting.new_resolution_editor, SaveResolution),
-    (secretariat.features.member_directory.ui.filter_criteria_dialog, SaveList),
+    (secretariat.features.member_directory.ui.filter_controller_and_dialog, SaveList),
     (secretariat.features.privacy.ui.gdpr_request_dialog, SaveDataRequest),
     # A step, judged by what stands then.
     AdmitMembers,

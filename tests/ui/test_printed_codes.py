@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.association.rules.signed_qr_codes import build_card_code
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant

@@ -10,8 +10,8 @@ import pytest
 import zxingcpp
 
 from secretariat.application import Application
+from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.db.store import Store
-from secretariat.features.association.rules.signed_qr_codes import has_valid_signature
 from secretariat.features.meetings.rows import ConvocationDraft
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, fonts, render_grey_page, texts
 

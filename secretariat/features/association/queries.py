@@ -13,6 +13,7 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.registry import get_features
+from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.statement_cache import Query, cache_statement
@@ -27,7 +28,6 @@ from secretariat.features.association.models import (
 )
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow, Stationery, StatuteRow
 from secretariat.features.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
-from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
 
 _TIME_ZONE = select(Association.time_zone)
 _ADVISORY_LOCK_KEY = 0x4C4F434B

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import fields
 from datetime import date
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -39,6 +39,9 @@ from secretariat.features.association.models import (
 from secretariat.features.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.pdf.image_sanitizing import clean_picture
+
+if TYPE_CHECKING:
+    from secretariat.pdf.letterhead import Letterhead
 
 
 class AssociationExistsError(UserError):
@@ -75,6 +78,12 @@ class AssociationService(BaseService):
     ) -> None:
         super().__init__(store)
         self._has_amounts, self._sync_resolutions = has_amounts, followed
+
+    def letterhead(self) -> Letterhead:
+        """Build the header and footer of the association's documents."""
+        from secretariat.features.association.letterhead_data import build_letterhead  # loads the PDF library
+
+        return build_letterhead(self.detail(), self.logo())
 
     def exists(self) -> bool:
         """Return whether the file contains an association yet."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.members.membership_card_pdf import CardIssuer, MembershipCard
 from secretariat.features.members.rows import CardRow, CardsDraft
 

@@ -11,12 +11,8 @@ from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRec
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_time
+from secretariat.core.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
 from secretariat.db.idempotency import RetryableOperation
-from secretariat.features.association.rules.signed_qr_codes import (
-    UNKNOWN_CODE_MESSAGE,
-    CodeRejectedError,
-    is_scanned_code,
-)
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.rows import EventCheckInResult, EventDetail, PromotedParticipant
 from secretariat.features.events.service.registration_and_check_in import (

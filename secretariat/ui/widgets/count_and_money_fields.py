@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.money import EUR, Currency, parse_amount
 
 T = TypeVar("T")
@@ -123,3 +123,21 @@ class MoneyEdit(ValueEdit[Decimal]):
 
     def _format(self, value: Decimal) -> str:
         return locale_formatting.format_money(value, self._currency)
+
+
+class WholeNumberEdit(ValueEdit[int]):
+    """Edit a whole number. If ``may_be_none``, an empty field means no limit."""
+
+    def __init__(self, *, may_be_none: bool) -> None:
+        super().__init__()
+        self._may_be_none = may_be_none
+        if may_be_none:
+            self.setPlaceholderText(_("no limit"))
+
+    def checked_value(self) -> int | None:
+        return super().checked_value() if self._may_be_none else self._parse(self.text())
+
+    def _parse(self, text: str) -> int:
+        if not text.strip().isdigit():
+            raise UserError(N_("Type a number between {low} and {high}."), low=0, high=365)
+        return int(text)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QStaticText, QTextOption
@@ -11,10 +11,6 @@ from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import with_tabular_figures
 from secretariat.ui.widgets.table_column import TableColumn
-
-if TYPE_CHECKING:
-    from secretariat.ui.widgets.table_view import RowTableView
-
 
 PADDING = 8
 _MAX_CACHED_TEXTS = 6000
@@ -198,93 +194,3 @@ class CellPainter:
         static.setPerformanceHint(QStaticText.PerformanceHint.AggressiveCaching)
         static.prepare(font=face)
         return static
-
-
-_MARKER_WIDTH, _FOCUS_WIDTH = 3, 2
-
-
-class TablePainter:
-    """Paint the visible rows of a table. ``hovered`` is the line under the mouse, or -1."""
-
-    def __init__(self, view: RowTableView, lead: int) -> None:
-        self._view, self._lead = view, lead
-        self._cells = CellPainter()
-        self.hovered = -1
-
-    def set_hovered(self, line: int) -> None:
-        """Set the line under the mouse (-1 for none) and repaint the affected lines."""
-        view = self._view
-        for changed in (self.hovered, line) if line != self.hovered else ():
-            if changed >= 0:
-                top, height = view.rowViewportPosition(changed), view.rowHeight(changed)
-                view.viewport().update(0, top, view.viewport().width(), height)
-        self.hovered = line
-
-    def refresh(self) -> None:
-        """Clear the painting caches, after a change of theme or text size."""
-        self._cells.refresh()
-
-    def paint(self, clip: QRect) -> None:
-        """Paint the lines that intersect the viewport rectangle ``clip``."""
-        view, cells, look = self._view, self._cells, theme.current()
-        model, header = view.rows_model(), view.horizontalHeader()
-        cells.ratio = view.devicePixelRatioF()
-        painter = QPainter(view.viewport())
-        painter.fillRect(clip, look.color("surface"))
-        spans = [
-            (
-                model.columns[logical],
-                header.sectionViewportPosition(logical),
-                header.sectionSize(logical),
-                view.left_padding(logical),
-            )
-            for logical in range(header.count())
-            if not header.isSectionHidden(logical)
-        ]
-        width = view.viewport().width()
-        line = view.rowAt(max(clip.top(), 0))
-        count = model.rowCount()
-        current, has_focus = view.currentIndex().row(), view.hasFocus()
-        border, selected, hover = look.color("border"), look.color("selected"), look.color("hover")
-        # Only whole lines are selected, so avoid Qt's slower check of every column.
-        selected_ranges = [range(span.top(), span.bottom() + 1) for span in view.selectionModel().selection().toList()]
-        has_ticks = not view.is_selection_unticked()
-        while 0 <= line < count:
-            top, height = view.rowViewportPosition(line), view.rowHeight(line)
-            if top > clip.bottom():
-                break
-            row = model.row_at(line)
-            if row is None:
-                title = model.heading_at(line) or ""
-                cells.paint_heading(painter, QRect(0, top, width, height), title, self._lead, model.is_collapsed(title))
-                if line == current and has_focus:
-                    painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
-                line += 1
-                continue
-            is_selected = any(line in span for span in selected_ranges)
-            if is_selected:
-                painter.fillRect(0, top, width, height, selected)
-            elif line == self.hovered:
-                painter.fillRect(0, top, width, height, hover)
-            for column, left, cell_width, lead in spans:
-                if left < clip.right() and left + cell_width > clip.left():
-                    cells.paint_cell(
-                        painter, column, row, left, top, cell_width, height - 1, lead, is_selected and has_ticks
-                    )
-            painter.fillRect(0, top + height - 1, width, 1, border)
-            if line == current:
-                painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
-            line += 1
-        if has_focus and current < 0:
-            self._paint_focus_frame(painter, width, view.viewport().height())
-        painter.end()
-
-    def _paint_focus_frame(self, painter: QPainter, width: int, height: int) -> None:
-        colour = theme.current().color("focus")
-        for edge in (
-            (0, 0, width, _FOCUS_WIDTH),
-            (0, height - _FOCUS_WIDTH, width, _FOCUS_WIDTH),
-            (0, 0, _FOCUS_WIDTH, height),
-            (width - _FOCUS_WIDTH, 0, _FOCUS_WIDTH, height),
-        ):
-            painter.fillRect(*edge, colour)

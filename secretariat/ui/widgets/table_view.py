@@ -3,32 +3,472 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QEvent, QItemSelectionModel, QModelIndex, QPersistentModelIndex, QPoint, Qt, Signal
+from PySide6.QtCore import (
+    QEvent,
+    QItemSelection,
+    QItemSelectionModel,
+    QModelIndex,
+    QObject,
+    QPersistentModelIndex,
+    QPoint,
+    QRect,
+    QSize,
+    Qt,
+    Signal,
+)
 from PySide6.QtGui import (
     QContextMenuEvent,
+    QFontMetrics,
     QGuiApplication,
     QInputEvent,
     QKeyEvent,
     QKeySequence,
     QMouseEvent,
+    QPainter,
     QPaintEvent,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QMenu, QTableView, QWidget
 
-from secretariat.core.i18n import ngettext
-from secretariat.ui import theme
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.text_normalization import name_key
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.double_click_guard import call_unless_busy
+from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.persistent_column_layout import ColumnLayout
+from secretariat.ui.widgets.basic_controls import button, column, divider_line
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_delegate import TablePainter
-from secretariat.ui.widgets.table_header import ColumnChooser, TableHeader
+from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_state import TableSelectionState
-from secretariat.ui.widgets.table_type_to_select import TableKeyboardSearch
+
+
+class TableSelectionState:
+    """Save and restore a selection by row ``id``. The table's signals report rows that disappeared."""
+
+    def __init__(self, view: RowTableView) -> None:
+        self._view = view
+        self._saved: tuple[set[object], object, int] | None = None
+        self.is_moving = False
+
+    def handle_input(self, handler: Callable[[Any], None], event: object) -> None:
+        """Run a key or mouse handler with ``is_moving`` set.
+
+        The flag is needed because a page may reselect the new row before the selection is extended to it.
+        """
+        self.is_moving = True
+        try:
+            handler(event)
+        finally:
+            self.is_moving = False
+
+    def save(self) -> None:
+        """Save the selection, current row and scroll position before the rows change."""
+        view = self._view
+        self._saved = (
+            {selected.id for selected in view.selected_rows()},
+            view.rows_model().id_at(view.currentIndex().row()),
+            view.verticalScrollBar().value(),
+        )
+
+    def restore(self) -> None:
+        """Restore the selection, current row and scroll position after the rows changed."""
+        view = self._view
+        selected, current, scroll = self._saved or (set(), None, 0)
+        self._saved = None
+        if selected or current is not None:
+            self._select(view.rows_model().lines_of({*selected, current}), selected, current)
+        view.executeDelayedItemsLayout()
+        view.verticalScrollBar().setValue(scroll)
+        if current is not None and not view.currentIndex().isValid():
+            view.current_changed.emit(None)
+        if selected and len(view.selected_rows()) != len(selected):
+            view.emit_selection_count()
+
+    def _select(self, lines: Sequence[int], selected: set[object], current: object) -> None:
+        view = self._view
+        model, last = view.rows_model(), view.model().columnCount() - 1
+        selection = QItemSelection()
+        start = previous = -2
+        selected_lines = [line for line in lines if model.row_at(line).id in selected]  # type: ignore[union-attr]
+        for line in [*selected_lines, -2]:
+            if line != previous + 1:
+                if start >= 0:
+                    selection.select(model.index(start, 0), model.index(previous, last))
+                start = line
+            previous = line
+        view.selectionModel().blockSignals(True)
+        flags = QItemSelectionModel.SelectionFlag
+        for line in lines:
+            if model.row_at(line).id == current:  # type: ignore[union-attr]
+                view.selectionModel().setCurrentIndex(model.index(line, 0), flags.NoUpdate)
+        view.selectionModel().select(selection, flags.ClearAndSelect)
+        view.selectionModel().blockSignals(False)
+
+
+_MARKER_WIDTH, _FOCUS_WIDTH = 3, 2
+
+
+class TablePainter:
+    """Paint the visible rows of a table. ``hovered`` is the line under the mouse, or -1."""
+
+    def __init__(self, view: RowTableView, lead: int) -> None:
+        self._view, self._lead = view, lead
+        self._cells = CellPainter()
+        self.hovered = -1
+
+    def set_hovered(self, line: int) -> None:
+        """Set the line under the mouse (-1 for none) and repaint the affected lines."""
+        view = self._view
+        for changed in (self.hovered, line) if line != self.hovered else ():
+            if changed >= 0:
+                top, height = view.rowViewportPosition(changed), view.rowHeight(changed)
+                view.viewport().update(0, top, view.viewport().width(), height)
+        self.hovered = line
+
+    def refresh(self) -> None:
+        """Clear the painting caches, after a change of theme or text size."""
+        self._cells.refresh()
+
+    def paint(self, clip: QRect) -> None:
+        """Paint the lines that intersect the viewport rectangle ``clip``."""
+        view, cells, look = self._view, self._cells, theme.current()
+        model, header = view.rows_model(), view.horizontalHeader()
+        cells.ratio = view.devicePixelRatioF()
+        painter = QPainter(view.viewport())
+        painter.fillRect(clip, look.color("surface"))
+        spans = [
+            (
+                model.columns[logical],
+                header.sectionViewportPosition(logical),
+                header.sectionSize(logical),
+                view.left_padding(logical),
+            )
+            for logical in range(header.count())
+            if not header.isSectionHidden(logical)
+        ]
+        width = view.viewport().width()
+        line = view.rowAt(max(clip.top(), 0))
+        count = model.rowCount()
+        current, has_focus = view.currentIndex().row(), view.hasFocus()
+        border, selected, hover = look.color("border"), look.color("selected"), look.color("hover")
+        # Only whole lines are selected, so avoid Qt's slower check of every column.
+        selected_ranges = [range(span.top(), span.bottom() + 1) for span in view.selectionModel().selection().toList()]
+        has_ticks = not view.is_selection_unticked()
+        while 0 <= line < count:
+            top, height = view.rowViewportPosition(line), view.rowHeight(line)
+            if top > clip.bottom():
+                break
+            row = model.row_at(line)
+            if row is None:
+                title = model.heading_at(line) or ""
+                cells.paint_heading(painter, QRect(0, top, width, height), title, self._lead, model.is_collapsed(title))
+                if line == current and has_focus:
+                    painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
+                line += 1
+                continue
+            is_selected = any(line in span for span in selected_ranges)
+            if is_selected:
+                painter.fillRect(0, top, width, height, selected)
+            elif line == self.hovered:
+                painter.fillRect(0, top, width, height, hover)
+            for table_column, left, cell_width, lead in spans:
+                if left < clip.right() and left + cell_width > clip.left():
+                    cells.paint_cell(
+                        painter, table_column, row, left, top, cell_width, height - 1, lead, is_selected and has_ticks
+                    )
+            painter.fillRect(0, top + height - 1, width, 1, border)
+            if line == current:
+                painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
+            line += 1
+        if has_focus and current < 0:
+            self._paint_focus_frame(painter, width, view.viewport().height())
+        painter.end()
+
+    def _paint_focus_frame(self, painter: QPainter, width: int, height: int) -> None:
+        colour = theme.current().color("focus")
+        for edge in (
+            (0, 0, width, _FOCUS_WIDTH),
+            (0, height - _FOCUS_WIDTH, width, _FOCUS_WIDTH),
+            (0, 0, _FOCUS_WIDTH, height),
+            (width - _FOCUS_WIDTH, 0, _FOCUS_WIDTH, height),
+        ):
+            painter.fillRect(*edge, colour)
+
+
+_PAUSE_MS = 1000
+
+
+class TableKeyboardSearch:
+    """Collect the characters typed in a table without a pause, and select the matching row."""
+
+    def __init__(self, view: RowTableView) -> None:
+        self._view = view
+        self.text = ""
+        self._pause = make_debounce_timer(view, _PAUSE_MS, self._reset)
+
+    def _reset(self) -> None:
+        self.text = ""
+
+    def add(self, chars: str) -> None:
+        """Append typed characters, and select the next row whose main column starts with the whole text."""
+        model, columns = self._view.rows_model(), self._view.shown_columns()
+        if not columns:
+            return
+        main = next((column for column in columns if column.kind in ("strong", "two_lines")), columns[0])
+        self.text += chars
+        self._pause.start()
+        start = max(self._view.currentIndex().row(), 0) + (len(self.text) == 1)
+        count = model.rowCount()
+        for line in ((start + offset) % count for offset in range(count)):
+            row = model.row_at(line)
+            if row is not None and name_key(main.text(row)).startswith(name_key(self.text) or self.text):
+                self._view.selectRow(line)
+                return
+
+
+class ColumnLayout(QObject):
+    """Manage a view's column widths, order and visibility. Spare width goes to the stretching columns."""
+
+    def __init__(self, view: RowTableView, columns: Sequence[TableColumn]) -> None:
+        super().__init__(view)
+        self._view = view
+        self._user_widths: dict[str, int] = {}
+        self._is_fitting = False
+        self._header = view.horizontalHeader()
+        self.set_columns(columns)
+        self._header.sectionResized.connect(self._on_section_resized)
+
+    def set_columns(self, columns: Sequence[TableColumn]) -> None:
+        """Adopt the model's columns with their default visibility."""
+        self._columns = tuple(columns)
+        for logical, table_column in enumerate(self._columns):
+            self._header.setSectionHidden(logical, table_column.is_hidden)
+
+    def visible_columns(self) -> tuple[TableColumn, ...]:
+        """Return the visible columns from left to right, without the check box column."""
+        order = (self._header.logicalIndex(visual) for visual in range(self._header.count()))
+        return tuple(
+            self._columns[logical]
+            for logical in order
+            if not self._header.isSectionHidden(logical) and self._columns[logical].kind != "tick"
+        )
+
+    def first_visual(self) -> int:
+        """Return the visual index of the leftmost visible column."""
+        for visual in range(self._header.count()):
+            if not self._header.isSectionHidden(self._header.logicalIndex(visual)):
+                return visual
+        return 0
+
+    def move_cursor_to_visible_column(self) -> None:
+        """Move the current index out of a hidden column, where the arrow keys do nothing."""
+        current = self._view.currentIndex()
+        if current.isValid() and self._header.isSectionHidden(current.column()):
+            visible = current.siblingAtColumn(self._header.logicalIndex(self.first_visual()))
+            self._view.selectionModel().setCurrentIndex(visible, QItemSelectionModel.SelectionFlag.NoUpdate)
+
+    def set_shown(self, key: str, is_shown: bool) -> None:
+        """Show or hide a column. The last visible column cannot be hidden."""
+        if self._header.isSectionHidden(self._get_logical_index(key)) == is_shown and (
+            is_shown or len(self.visible_columns()) > 1
+        ):
+            self._header.setSectionHidden(self._get_logical_index(key), not is_shown)
+            self.fit()
+
+    def fit(self) -> None:
+        """Set every column's width, distributing the spare or missing space among the stretching ones."""
+        look = theme.current()
+        widths = {}
+        for logical, table_column in enumerate(self._columns):
+            if not self._header.isSectionHidden(logical):
+                widths[logical] = self._user_widths.get(table_column.key) or look.px(table_column.width)
+        spare = self._view.viewport().width() - sum(widths.values())
+        stretching = [
+            index
+            for index in widths
+            if self._columns[index].stretch and self._columns[index].key not in self._user_widths
+        ]
+        while spare and stretching:
+            total = sum(self._columns[index].stretch for index in stretching)
+            share = {index: int(spare * self._columns[index].stretch / total) for index in stretching}
+            share[stretching[0]] += spare - sum(share.values())
+            spare, unclamped = 0, []
+            for index, more in share.items():
+                table_column = self._columns[index]
+                wanted = widths[index] + more
+                widths[index] = max(look.px(table_column.min_width), min(look.px(table_column.max_width), wanted))
+                spare += wanted - widths[index]
+                if widths[index] == wanted:
+                    unclamped.append(index)
+            stretching = unclamped
+        self._is_fitting = True
+        for logical, width in widths.items():
+            self._header.resizeSection(logical, width)
+        self._is_fitting = False
+
+    def state(self) -> dict[str, Any]:
+        """Return the column order, user widths, hidden columns and sort as JSON-compatible values."""
+        order = [self._columns[self._header.logicalIndex(visual)].key for visual in range(len(self._columns))]
+        hidden = [c.key for index, c in enumerate(self._columns) if self._header.isSectionHidden(index)]
+        sort = self._view.rows_model().sorted_by
+        saved: dict[str, Any] = {"order": order, "hidden": hidden, "widths": dict(self._user_widths)}
+        if sort is not None:
+            saved["sort"] = list(sort)
+        return saved
+
+    def restore(self, state: dict[str, Any]) -> None:
+        """Restore a saved column state, ignoring columns that no longer exist."""
+        keys = {table_column.key for table_column in self._columns}
+        order = [key for key in state.get("order", []) if key in keys]
+        for visual, key in enumerate(order):
+            self._header.moveSection(self._header.visualIndex(self._get_logical_index(key)), visual)
+        hidden = set(state.get("hidden", []))
+        for logical, table_column in enumerate(self._columns):
+            is_new = bool(order) and table_column.key not in order
+            self._header.setSectionHidden(logical, table_column.is_hidden if is_new else table_column.key in hidden)
+        self._user_widths = {key: int(width) for key, width in state.get("widths", {}).items() if key in keys}
+        sort = state.get("sort")
+        if sort and sort[0] in keys:
+            self._view.rows_model().sort_by(sort[0], bool(sort[1]))
+        self.fit()
+
+    def reset(self) -> None:
+        """Restore the default order, widths and visibility of the columns."""
+        self._user_widths.clear()
+        for logical, table_column in enumerate(self._columns):
+            self._header.moveSection(self._header.visualIndex(logical), logical)
+            self._header.setSectionHidden(logical, table_column.is_hidden)
+        self.fit()
+
+    def _on_section_resized(self, logical: int, old: int, new: int) -> None:
+        if not self._is_fitting and new > 0 and old > 0 and logical < len(self._columns):
+            self._user_widths[self._columns[logical].key] = new
+            self._view.columns_changed.emit()
+
+    def _get_logical_index(self, key: str) -> int:
+        return next(index for index, column in enumerate(self._columns) if column.key == key)
+
+
+class ColumnChooser(QFrame):
+    """Show a popup with a check box per column and a link that restores the defaults."""
+
+    def __init__(self, view: RowTableView, parent: QWidget) -> None:
+        super().__init__(parent, Qt.WindowType.Popup)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.setProperty("popup", True)
+        self.setAccessibleName(_("Columns"))
+        self._view = view
+        self.boxes: dict[str, QCheckBox] = {}
+        self._body = Panel("surface", margins=(10, 6), spacing=0)
+        for table_column in view.rows_model().columns:
+            if table_column.kind != "tick":
+                box = self.boxes[table_column.key] = QCheckBox(table_column.title().replace("&", "&&"))
+                box.toggled.connect(partial(self._on_toggled, table_column.key))
+                self._body.add(box)
+        self._scroller = ScrollColumn(self._body)
+        self.restore_button = button(_("Restore the columns"), "link", on=self._restore)
+        self.setLayout(column((self._scroller, 1), divider_line(), self.restore_button, spacing=0, margins=(1,)))
+        self._show_columns()
+
+    def open_at(self, position: QPoint) -> None:
+        """Open the popup at a screen position, keeping it inside the window."""
+        parent = self.parentWidget()
+        assert parent is not None
+        window = parent.window().geometry()
+        bar = self._scroller.verticalScrollBar().sizeHint().width()
+        full_height = self._body.sizeHint().height() + self.restore_button.sizeHint().height() + 4
+        self.resize(self._body.sizeHint().width() + bar + 4, min(full_height, window.height() * 55 // 100))
+        left = min(position.x(), window.right() - self.width() - 8)
+        top = min(position.y(), window.bottom() - self.height() - 8)
+        self.move(max(left, window.left()), max(top, window.top()))
+        self.show()
+        next(iter(self.boxes.values())).setFocus(Qt.FocusReason.PopupFocusReason)
+
+    def _on_toggled(self, key: str, is_shown: bool) -> None:
+        self._view.column_layout.set_shown(key, is_shown)
+        self._view.columns_changed.emit()
+        self._show_columns()  # the last visible column cannot be unchecked
+
+    def _restore(self) -> None:
+        self._view.restore_columns()
+        self._show_columns()
+
+    def _show_columns(self) -> None:
+        visible_keys = {column.key for column in self._view.column_layout.visible_columns()}
+        for key, box in self.boxes.items():
+            box.blockSignals(True)
+            box.setChecked(key in visible_keys)
+            box.blockSignals(False)
+
+
+class TableHeader(QHeaderView):
+    """Paint the column titles. A click sorts; a right click opens the column chooser."""
+
+    def __init__(self, view: RowTableView) -> None:
+        super().__init__(Qt.Orientation.Horizontal, view)
+        self._view = view
+        self.setSectionsClickable(True)
+        self.setSectionsMovable(True)
+        self.setHighlightSections(False)
+        self.setMinimumSectionSize(28)
+        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+
+    def sizeHint(self) -> QSize:
+        # Called on every change of rows, and Qt's own measurement does not match what is painted here.
+        return QSize(self.length(), theme.current().px(32))
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look = theme.current()
+        painter = QPainter(self.viewport())
+        painter.fillRect(self.viewport().rect(), look.color("surface"))
+        for logical in range(self.count()):
+            if not self.isSectionHidden(logical):
+                left = self.sectionViewportPosition(logical)
+                self._paint_section(painter, QRect(left, 0, self.sectionSize(logical), self.height()), logical)
+        painter.fillRect(0, self.height() - 1, self.viewport().width(), 1, look.color("border"))
+        painter.end()
+
+    def _paint_section(self, painter: QPainter, rect: QRect, logical: int) -> None:
+        model = self._view.rows_model()
+        column = model.columns[logical]
+        look = theme.current()
+        if column.kind == "tick":
+            if self._view.has_ticks():
+                painter.drawPixmap(
+                    rect.left() + 12,
+                    (rect.height() - 16) // 2,
+                    badge_and_gauge_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
+                )
+            return
+        font = look.font("small", 500)
+        sort = model.sorted_by
+        is_sorted = sort is not None and sort[0] == column.key
+        lead = self._view.left_padding(logical)
+        inner = rect.adjusted(lead, 0, -PADDING, 0)
+        arrow = 16 if is_sorted else 0
+        metrics = QFontMetrics(font)
+        title = metrics.elidedText(column.title(), Qt.TextElideMode.ElideRight, inner.width() - arrow)
+        width = metrics.horizontalAdvance(title)
+        painter.setFont(font)
+        painter.setPen(look.color("text" if is_sorted else "text2"))
+        left = inner.right() + 1 - width - arrow if column.alignment == "right" else inner.left()
+        if column.alignment == "center":
+            left = inner.left() + (inner.width() - width - arrow) // 2
+        painter.drawText(QRect(left, 0, width + 2, rect.height()), int(Qt.AlignmentFlag.AlignVCenter), title)
+        if is_sorted and sort is not None:
+            sign = icon_pixmap("down" if sort[1] else "up", "text2", 12, self.devicePixelRatioF())
+            painter.drawPixmap(left + width + 4, (rect.height() - 12) // 2, sign)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        ColumnChooser(self._view, self).open_at(event.globalPos())
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        event.ignore()
 
 
 class RowTableView(QTableView):

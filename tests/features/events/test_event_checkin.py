@@ -10,8 +10,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
+from secretariat.core.signed_qr_codes import CodeRejectedError, build_card_code, build_proxy_code
 from secretariat.features.association.models import Association
-from secretariat.features.association.rules.signed_qr_codes import CodeRejectedError, build_card_code, build_proxy_code
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.service.registration_and_check_in import (

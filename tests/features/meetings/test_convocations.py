@@ -13,9 +13,9 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
+from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.features.association.commands import SetStatute, SetTemplate
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.association.rules.signed_qr_codes import has_valid_signature
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules import MessageState

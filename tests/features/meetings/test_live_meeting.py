@@ -10,7 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
-from secretariat.features.association.rules.signed_qr_codes import CodeRejectedError, build_card_code, build_proxy_code
+from secretariat.core.signed_qr_codes import CodeRejectedError, build_card_code, build_proxy_code
 from secretariat.features.meetings.live_meeting.commands import (
     MeetingCheckIn,
     MeetingCheckOut,

@@ -10,9 +10,9 @@ from datetime import date
 
 import pytest
 
+from secretariat.core import signed_qr_codes
 from secretariat.core.i18n import get_language, set_language
-from secretariat.features.association.rules import signed_qr_codes
-from secretariat.features.association.rules.signed_qr_codes import (
+from secretariat.core.signed_qr_codes import (
     CodeRejectedError,
     CodeStatus,
     ScannedCodeVerifier,

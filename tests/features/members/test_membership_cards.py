@@ -6,7 +6,7 @@ from datetime import date
 from pathlib import Path
 
 from secretariat.application import Application
-from secretariat.features.association.rules.signed_qr_codes import has_valid_signature
+from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.membership_card_content import build_membership_card
 from secretariat.features.members.service.membership_cards import CardsService

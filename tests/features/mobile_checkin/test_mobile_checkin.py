@@ -16,9 +16,9 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import get_language, set_language
+from secretariat.core.signed_qr_codes import build_badge_code, build_card_code, build_proxy_code
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.association.rules.signed_qr_codes import build_badge_code, build_card_code, build_proxy_code
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules import EventKind, RegistrationState

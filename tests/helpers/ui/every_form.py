@@ -94,7 +94,7 @@ from secretariat.features.member_directory.ui.contact_transfer_death_dialogs imp
     open_employer_change_dialog,
 )
 from secretariat.features.member_directory.ui.editor_form import MemberForm
-from secretariat.features.member_directory.ui.filter_criteria_dialog import open_saved_list_dialog
+from secretariat.features.member_directory.ui.filter_controller_and_dialog import open_saved_list_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_headcount_dialog
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
@@ -270,7 +270,7 @@ def a_death(window: MainWindow) -> None:
 
 def a_list(window: MainWindow) -> None:
     get_members_page(window).toolbar.chips.choose("late")
-    open_saved_list_dialog(get_members_page(window))
+    open_saved_list_dialog(get_members_page(window).filtering)
 
 
 def an_election(window: MainWindow) -> None:

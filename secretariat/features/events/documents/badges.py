@@ -5,8 +5,8 @@ from __future__ import annotations
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.signed_qr_codes import build_badge_code
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.association.rules.signed_qr_codes import build_badge_code
 from secretariat.features.events.documents import last_name_sort_key
 from secretariat.features.events.pdf.name_badges import Badge, EventBadges
 from secretariat.features.events.rows import EventDetail, RegistrationRow

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.signed_qr_codes import is_card_number, list_candidate_member_numbers
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.rules.signed_qr_codes import is_card_number, list_candidate_member_numbers
 from secretariat.features.events import queries
 from secretariat.features.events.rows import EventCardHolder, EventRow, ParticipantSuggestion
 from secretariat.features.events.rules import RegistrationState

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.association.rules.signed_qr_codes import is_card_number, is_scanned_code
+from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.features.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow

@@ -12,10 +12,10 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.signed_qr_codes import CodeStatus
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_code_reader, load_time_zone
-from secretariat.features.association.rules.signed_qr_codes import CodeStatus
 from secretariat.features.mail import queries
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage

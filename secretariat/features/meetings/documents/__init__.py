@@ -12,9 +12,9 @@ from typing import Any
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.postal_addresses import PostalAddress
+from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
-from secretariat.features.association.rules.signed_qr_codes import build_proxy_code
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_association_values,

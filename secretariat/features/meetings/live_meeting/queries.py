@@ -10,10 +10,10 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings import queries as meeting_queries

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 
+from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.association.rules import Statutes
-from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.meetings.live_meeting.rules import (
     Elector,
     MeetingOfficers,

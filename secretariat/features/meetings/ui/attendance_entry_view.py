@@ -11,8 +11,8 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
-from secretariat.features.association.rules.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules import PRESENCE_LABELS, AttendanceStatus

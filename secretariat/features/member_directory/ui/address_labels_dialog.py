@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, BinaryIO
+from typing import BinaryIO
 
 from secretariat.application import Application
 from secretariat.core.i18n import N_, ngettext
@@ -17,6 +17,7 @@ from secretariat.core.postal_addresses import (
 )
 from secretariat.core.progress import Progress
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules import AddressKind, ContactRoleKind
@@ -26,9 +27,6 @@ from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     LabelSheetDialog,
 )
 from secretariat.ui.actions import act
-
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
 
 _DEFAULT_LABEL_SHEET = "L7160"
 
@@ -48,7 +46,7 @@ class AddressLabelsDialog(LabelSheetDialog):
 
     file_name = N_("Labels {date}")
 
-    def __init__(self, page: MembersPage, rows: Sequence[MemberRow]) -> None:
+    def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:
         title = ngettext("Address label of {count} member", "Address labels of {count} members", len(rows))
         super().__init__(page, page.context, title=title, default_format=_DEFAULT_LABEL_SHEET, is_cards=False)
         self._page, self._rows = page, tuple(rows)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit
@@ -15,6 +15,7 @@ from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkCommandDialog
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import AdmitMembers
 from secretariat.features.members.rows import AdmissionSummary
 from secretariat.ui.actions import act
@@ -22,9 +23,6 @@ from secretariat.ui.widgets.basic_controls import fill_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
 
 _MAX_MEETINGS = 24
 _MAX_NAMES = 5
@@ -34,7 +32,7 @@ _HELD_STATES = (MeetingState.OPEN, MeetingState.CLOSED, MeetingState.CONVENED)
 class AdmissionDialog(BulkCommandDialog):
     """Ask who admitted the members and when. Choosing a past meeting fills in both fields."""
 
-    def __init__(self, page: MembersPage, rows: Sequence[MemberRow]) -> None:
+    def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:
         count = ngettext("{count} member", "{count} members", len(rows))
         super().__init__(
             page,

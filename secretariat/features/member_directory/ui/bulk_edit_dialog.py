@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit, QWidget
@@ -13,6 +13,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rows import BulkSummary
 from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State
@@ -27,9 +28,6 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 _DEBOUNCE_MS = 250
 _NONE = "none"
 
@@ -37,7 +35,9 @@ _NONE = "none"
 class BulkCommandDialog(ModalDialog):
     """Base class of dialogs that preview a command on many members before it can be submitted."""
 
-    def __init__(self, page: MembersPage, rows: Sequence[MemberRow], title: str, subtitle: str, size: QSize) -> None:
+    def __init__(
+        self, page: BaseMembersPage, rows: Sequence[MemberRow], title: str, subtitle: str, size: QSize
+    ) -> None:
         super().__init__(page, title, subtitle, size=size)
         self.page, self.ids = page, tuple(row.id for row in rows)
         self.summary = ResultStrip("neutral", "")
@@ -117,7 +117,7 @@ class BulkCommandDialog(ModalDialog):
 class BulkEditDialog(BulkCommandDialog):
     """Change the chosen fields of many members, after showing how many members are affected."""
 
-    def __init__(self, page: MembersPage, rows: Sequence[MemberRow], field: str) -> None:
+    def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow], field: str) -> None:
         count = ngettext("{count} member", "{count} members", len(rows))
         super().__init__(
             page,

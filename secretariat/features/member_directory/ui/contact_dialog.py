@@ -15,6 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_phone
 from secretariat.core.routes import PersonalDataRoute
 from secretariat.features.member_directory.ui.editor_form import CIVILITIES
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import AddContact, EditContact, NewContact
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ROLE_LABELS, ContactRoleKind
@@ -28,7 +29,6 @@ from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
     from secretariat.features.merge.rows import Namesake
 
 _NAMESAKE_MS = 350
@@ -61,7 +61,7 @@ class ContactRolesEdit(QWidget):
 
 
 def open_contact_dialog(
-    page: MembersPage,
+    page: BaseMembersPage,
     organisation_id: int,
     organisation: str,
     contact: ContactRow | None,
@@ -153,7 +153,7 @@ def open_contact_dialog(
 
 
 def _switch_to_employer_change(
-    page: MembersPage,
+    page: BaseMembersPage,
     dialog: FormDialog,
     contact_id: int,
     initial_values: dict[str, Any],
@@ -172,7 +172,7 @@ def _switch_to_employer_change(
     open_employer_change_dialog(page, contact_id, initial_values, then)
 
 
-def _watch_namesakes(page: MembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
+def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
     """Warn when a new contact's name exists at another organisation, and offer a change of employer."""
     form, namesakes = dialog.form, list["Namesake"]()
 

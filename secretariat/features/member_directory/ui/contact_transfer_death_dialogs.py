@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
@@ -17,6 +17,7 @@ from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import name_key
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.departing_contact_handover import ContactHandoverCard
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.ui.shared.code_and_picker_fields import FormattedCodeEdit, MemberPickerField
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
@@ -40,15 +41,12 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 _HANDOVER_KEY = "settled"
 _LINE_HEIGHT = 52  # pixels per handover line
 
 
 def open_employer_change_dialog(
-    page: MembersPage,
+    page: BaseMembersPage,
     contact_id: int,
     initial_values: Mapping[str, Any] | None = None,
     then: Callable[[], Any] | None = None,
@@ -64,7 +62,7 @@ def open_employer_change_dialog(
 
 
 def _show_employer_change_dialog(
-    page: MembersPage, departure: DepartureImpact, initial_values: Mapping[str, Any], then: Callable[[], Any] | None
+    page: BaseMembersPage, departure: DepartureImpact, initial_values: Mapping[str, Any], then: Callable[[], Any] | None
 ) -> None:
     form, handover, former_employer = FormWidget(), ContactHandoverCard(), departure.former_firm
     former_card = Panel("soft", margins=(14, 8, 14, 8))
@@ -113,7 +111,7 @@ def _show_employer_change_dialog(
         form.validate("organisation_id")
 
 
-def open_death_dialog(page: MembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
+def open_death_dialog(page: BaseMembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
     """Open the dialog that records the death of a contact and hands over the contact's roles."""
     service = page.app.merge
     act(
@@ -124,7 +122,7 @@ def open_death_dialog(page: MembersPage, contact_id: int, then: Callable[[], Any
     )
 
 
-def _show_death_dialog(page: MembersPage, departure: DepartureImpact, then: Callable[[], Any] | None) -> None:
+def _show_death_dialog(page: BaseMembersPage, departure: DepartureImpact, then: Callable[[], Any] | None) -> None:
     form, handover = FormWidget(), ContactHandoverCard(is_death=True)
     form.add(
         "died_on", _("Date of death"), DateEdit(DateTense.PAST, today=lambda: page.setting.today), 4, required=True
@@ -166,7 +164,7 @@ def _compute_dialog_size(width: int, base_height: int, handover: ContactHandover
 
 
 def _start_dialog(
-    page: MembersPage,
+    page: BaseMembersPage,
     dialog: FormDialog,
     handover: ContactHandoverCard,
     values: dict[str, Any],
@@ -192,7 +190,9 @@ def _start_dialog(
     reload_handover(keys[0])
 
 
-def open_become_contact_dialog(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:
+def open_become_contact_dialog(
+    page: BaseMembersPage, person: MemberRow, organisation_id: int | None = None
+) -> FormDialog:
     """Open the dialog that makes an existing person a contact of an organisation."""
     form = FormWidget()
     _add_new_employer_fields(page, form, _("Organisation"))
@@ -214,7 +214,7 @@ def open_become_contact_dialog(page: MembersPage, person: MemberRow, organisatio
 
 
 def _add_new_employer_fields(
-    page: MembersPage, form: FormWidget, title: str, *before: LayoutItem, excluded_id: int = 0
+    page: BaseMembersPage, form: FormWidget, title: str, *before: LayoutItem, excluded_id: int = 0
 ) -> None:
     """Add the fields for the new organisation, start date, function and e-mail.
 

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QButtonGroup, QGridLayout, QRadioButton, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.member_directory.ui.form_value_conversion import build_member_form_values
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rules import CHANNEL_LABELS, Channel
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import label
@@ -18,7 +19,6 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.features.member_directory.ui.editor import MemberEditor
-    from secretariat.features.member_directory.ui.page import MembersPage
     from secretariat.features.member_directory.ui.page_data import MemberEditorData
 
 
@@ -30,7 +30,7 @@ class MemberConflictDialog(ModalDialog):
 
     resolved = Signal(object)
 
-    def __init__(self, page: MembersPage, editor: MemberEditor, fresh: MemberEditorData) -> None:
+    def __init__(self, page: BaseMembersPage, editor: MemberEditor, fresh: MemberEditorData) -> None:
         super().__init__(
             page,
             _("This record was changed elsewhere"),

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, ROLE_LABELS, STATE_LABELS
 from secretariat.features.members.ui.shared.consent_history_and_dialog import ConsentHistoryWidget, open_consent_dialog
@@ -17,14 +18,11 @@ from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
 from secretariat.ui.widgets.layout_containers import SectionTitle
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 
 class _EditorSection(QWidget):
-    def __init__(self, page: MembersPage) -> None:
+    def __init__(self, page: BaseMembersPage, on_saved: Callable[[], None]) -> None:
         super().__init__()
-        self.page = page
+        self.page, self._on_saved = page, on_saved
         self.box = QVBoxLayout(self)
         self.box.setContentsMargins(0, 0, 0, 0)
         self.box.setSpacing(8)
@@ -33,8 +31,8 @@ class _EditorSection(QWidget):
 class ContactsBox(_EditorSection):
     """List the organisation's current contacts. A click opens the contact dialog."""
 
-    def __init__(self, page: MembersPage, detail: MemberDetail) -> None:
-        super().__init__(page)
+    def __init__(self, page: BaseMembersPage, detail: MemberDetail, on_saved: Callable[[], None]) -> None:
+        super().__init__(page, on_saved)
         self._detail = detail
         title = SectionTitle(_("Contacts"), link=_("Add"), icon="plus", on_link=self._add, role="sub")
         self.box.addWidget(title)
@@ -70,14 +68,14 @@ class ContactsBox(_EditorSection):
     def _open_contact_dialog(self, contact: ContactRow | None) -> None:
         from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 
-        open_contact_dialog(self.page, self._detail.id, self._detail.name, contact, then=self.page.editing.refresh)
+        open_contact_dialog(self.page, self._detail.id, self._detail.name, contact, then=self._on_saved)
 
 
 class MemberStatesBox(_EditorSection):
     """Show the latest membership states, with a button to change the state."""
 
-    def __init__(self, page: MembersPage, detail: MemberDetail) -> None:
-        super().__init__(page)
+    def __init__(self, page: BaseMembersPage, detail: MemberDetail, on_saved: Callable[[], None]) -> None:
+        super().__init__(page, on_saved)
         self._detail = detail
         membership = detail.membership
         if membership is None:
@@ -104,17 +102,17 @@ class MemberStatesBox(_EditorSection):
         member_row = next((member for member in self.page.model.rows if member.id == self._detail.id), None)
         if membership is not None and member_row is not None:
             open_dialog = open_readmission_dialog if membership.state in ENDED else open_state_change_dialog
-            open_dialog(self.page, member_row, then=self.page.editing.refresh)
+            open_dialog(self.page, member_row, then=self._on_saved)
 
 
 class ConsentsBox(_EditorSection):
     """Show the member's consents. A withdrawn consent stays listed as proof."""
 
-    def __init__(self, page: MembersPage, detail: MemberDetail) -> None:
-        super().__init__(page)
+    def __init__(self, page: BaseMembersPage, detail: MemberDetail, on_saved: Callable[[], None]) -> None:
+        super().__init__(page, on_saved)
         self._detail = detail
         self.box.addWidget(ConsentHistoryWidget(detail.consents, self._record_consent))
 
     def _record_consent(self, purpose: str, is_refused: bool) -> None:
         page, detail = self.page, self._detail
-        open_consent_dialog(page, detail.id, detail.name, purpose, is_refused=is_refused, then=page.editing.refresh)
+        open_consent_dialog(page, detail.id, detail.name, purpose, is_refused=is_refused, then=self._on_saved)

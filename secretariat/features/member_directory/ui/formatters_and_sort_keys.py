@@ -49,24 +49,6 @@ ROLE_TONES: Mapping[ContactRoleKind, str] = {
     ContactRoleKind.COMMUNICATION: "neutral",
 }
 
-LEGAL_FORMS = (
-    "SAS",
-    "SASU",
-    "SARL",
-    "EURL",
-    "SA",
-    "SNC",
-    "SCOP",
-    "SCIC",
-    "SCI",
-    "GIE",
-    "EI",
-    N_("Micro-enterprise"),
-    N_("Association"),
-    N_("Public body"),
-    N_("Local authority"),
-)
-
 
 def format_member_status(status: MemberStatus) -> str:
     return _(STATUS_LABELS[status])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent
@@ -45,6 +44,7 @@ from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.page_base import Page
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -59,9 +59,6 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
 from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
-
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
 
 WIDTH, WIDE_WIDTH, _UNLIMITED_SIZE = 376, 440, 16_777_215
 _LEFT_COLUMN_WIDTH, _LOW_HEIGHT = 332, 520  # below this height the journal's strip is hidden
@@ -90,9 +87,9 @@ class MemberInspector(Inspector):
     journal_created = Signal(object)
     copied = Signal(str)
 
-    def __init__(self, page: MembersPage) -> None:
+    def __init__(self, page: Page) -> None:
         super().__init__(WIDTH)
-        self._page, self._can_write, self.is_large = page, not page.app.store.is_read_only, False
+        self._page, self._can_write, self.is_large = page, not page.context.opened.store.is_read_only, False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
         self.record: FullMemberRecord | None = None
         self.setting: MemberPageSettings = build_default_page_settings()

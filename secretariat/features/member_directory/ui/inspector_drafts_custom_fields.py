@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
@@ -12,7 +10,6 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.features.member_directory.rows import PhoneSuggestion
-from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     button,
@@ -27,31 +24,9 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 _MAX_TITLE_WIDTH = 132
 
 DraftAction = tuple[str, Callable[[], object]]
-
-
-def list_member_drafts(page: MembersPage) -> list[DraftAction]:
-    """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
-    if page.member is None:
-        return []
-    detail, actions, draft_names = page.member.detail, page.actions_, page.context.drafts.names()
-    drafts: dict[str, DraftAction] = {
-        f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
-        f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
-        f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
-        f"state:{detail.id}": (_("Draft: change of state"), actions.change_state),
-        f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
-        f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),
-        f"headcount:{detail.id}": (_("Draft: headcount"), actions.record_headcount),
-    }
-    for contact in detail.contacts:
-        drafts[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(actions.edit_contact, contact)
-    return [draft for name, draft in drafts.items() if name in draft_names]
 
 
 class MemberDraftList(QWidget):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QObject, QPoint
 from PySide6.QtWidgets import QMenu
@@ -23,15 +23,18 @@ from secretariat.core.routes import (
 )
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.filter_controller_and_dialog import (
+    MemberFilterController,
+    open_saved_list_dialog,
+)
+from secretariat.features.member_directory.ui.note_and_attachment_actions import MemberNotesController
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ENDED, PartyKind, State
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
-
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
 
 ActionCallback = Callable[[], Any]
 _MAX_MERGED = 10
@@ -40,9 +43,9 @@ _MAX_MERGED = 10
 class MemberActions(QObject):
     """Run actions on the selected members. The main window reports the result and offers Undo."""
 
-    def __init__(self, page: MembersPage) -> None:
+    def __init__(self, page: BaseMembersPage, filtering: MemberFilterController, notes: MemberNotesController) -> None:
         super().__init__(page)
-        self.page = page
+        self.page, self._filtering, self._notes = page, filtering, notes
 
     # Menus and bulk bar
 
@@ -109,11 +112,11 @@ class MemberActions(QObject):
             )
         if not self.page.context.opened.store.is_read_only:
             add_action(_("Record a payment"), "euro", self.record_payment)
-            if not self.page.filtering.is_archived:
+            if not self._filtering.is_archived:
                 add_action(
                     _("Add a file…"),
                     "upload",
-                    self.page.note_actions.choose_file,
+                    self._notes.choose_file,
                     _("attach attachment document scan keep"),
                 )
         menu.addSeparator()
@@ -149,7 +152,7 @@ class MemberActions(QObject):
             add_action(_("Your year with us"), "file", lambda: self.show_annual_summary(row))
         add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addSeparator()
-        if self.page.filtering.is_archived:
+        if self._filtering.is_archived:
             add_action(_("Bring back"), "undo", lambda: self.archive((row,), archived=False))
         else:
             add_action(_("Archive"), "folder", lambda: self.archive((row,)))
@@ -185,7 +188,7 @@ class MemberActions(QObject):
 
     def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:
         """Archive the members, or restore them if ``archived`` is false or the archive is displayed."""
-        if self.page.filtering.is_archived and archived:
+        if self._filtering.is_archived and archived:
             archived = False
         ids = [row.id for row in rows]
         members = self.page.app.members
@@ -267,7 +270,7 @@ class MemberActions(QObject):
 
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
-        from secretariat.features.member_directory.ui import filter_criteria_dialog, merge_dialog, unmerge_dialog
+        from secretariat.features.member_directory.ui import merge_dialog, unmerge_dialog
 
         match route:
             case DuplicatesRoute():
@@ -275,9 +278,9 @@ class MemberActions(QObject):
             case UnmergeRoute(merge_id):
                 unmerge_dialog.open_unmerge_dialog(self.page, merge_id)
             case SavedListRoute(list_id):
-                self.page.filtering.show_list(list_id)
+                self._filtering.show_list(list_id)
             case _:
-                filter_criteria_dialog.open_saved_list_dialog(self.page)
+                open_saved_list_dialog(self._filtering)
 
     def record_payment(self) -> None:
         """Go to the dues page to enter a payment for the current member."""

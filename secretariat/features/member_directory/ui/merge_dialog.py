@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QGuiApplication, QKeyEvent
@@ -18,6 +17,7 @@ from secretariat.features.member_directory.ui.merge_consequences import (
     build_wrapped_label,
 )
 from secretariat.features.member_directory.ui.merge_field_chooser import MergeFieldChooser, build_merge_headers
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.merge.commands import MergeRecords
@@ -48,9 +48,6 @@ from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 MergeCallback = Callable[[int], object]
 _NARROW_WIDTH = 1100
 
@@ -63,7 +60,7 @@ class MergeDialog(ModalDialog):
     """
 
     def __init__(
-        self, page: MembersPage, comparison: MergePreview, *, step: str = "", then: MergeCallback | None = None
+        self, page: BaseMembersPage, comparison: MergePreview, *, step: str = "", then: MergeCallback | None = None
     ) -> None:
         titles = N_("These two records are the same person"), N_("These two records are the same organisation")
         super().__init__(page, _(titles[not comparison.is_person]), size=QSize(1224, 640))
@@ -239,7 +236,7 @@ class MergeDialog(ModalDialog):
 
 
 def open_merge_dialog(
-    page: MembersPage, one_id: int, other_id: int, *, step: str = "", then: MergeCallback | None = None
+    page: BaseMembersPage, one_id: int, other_id: int, *, step: str = "", then: MergeCallback | None = None
 ) -> None:
     """Open the merge dialog on two records.
 
@@ -267,7 +264,7 @@ def open_merge_dialog(
     )
 
 
-def merge_records_in_sequence(page: MembersPage, party_ids: Sequence[int], done: int = 1) -> None:
+def merge_records_in_sequence(page: BaseMembersPage, party_ids: Sequence[int], done: int = 1) -> None:
     """Open a merge dialog for each record in turn, against the result of the previous merge.
 
     ``done`` is the number of records already combined in the first id.
@@ -284,7 +281,7 @@ def merge_records_in_sequence(page: MembersPage, party_ids: Sequence[int], done:
         )
 
 
-def review_duplicates(page: MembersPage, done: int = 0) -> None:
+def review_duplicates(page: BaseMembersPage, done: int = 0) -> None:
     """Open the merge dialog on each pair of likely duplicates. ``done`` counts the pairs already reviewed."""
     members = page.app.members
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize
 
@@ -11,6 +10,7 @@ from secretariat.core.i18n import _
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.merge_dialog import open_merge_dialog
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -20,14 +20,11 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 
 class MergeTargetPicker(ModalDialog):
     """Pick the record to compare with ``member``. The records in ``similar_ids`` are listed first."""
 
-    def __init__(self, page: MembersPage, member: MemberRow, similar_ids: Collection[int]) -> None:
+    def __init__(self, page: BaseMembersPage, member: MemberRow, similar_ids: Collection[int]) -> None:
         super().__init__(
             page,
             _("Merge {name} with…", name=member.name),
@@ -96,7 +93,7 @@ class MergeTargetPicker(ModalDialog):
         open_merge_dialog(self._page, self._member.id, other.id)
 
 
-def open_merge_target_picker(page: MembersPage, row: MemberRow) -> None:
+def open_merge_target_picker(page: BaseMembersPage, row: MemberRow) -> None:
     """Open the dialog that picks a record to merge with this member, likely duplicates first."""
     members = page.app.members
     act(

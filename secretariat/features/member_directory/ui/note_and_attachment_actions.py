@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtWidgets import QApplication
@@ -21,6 +21,8 @@ from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp
 from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.features.member_directory.ui.member_activity_timeline import MemberTimelineView
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
+from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
 from secretariat.features.member_directory.ui.timeline_entry_viewer import JournalLineAction, TimelineEntryDialog
 from secretariat.features.member_directory.ui.timeline_pane import MemberTimelinePane
 from secretariat.features.members.commands import EditContact
@@ -37,15 +39,13 @@ from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 
 class MemberNotesController(QObject):
     """Run actions on a member's notes, tasks and files. The main window reports the result and offers Undo."""
 
-    def __init__(self, page: MembersPage) -> None:
+    def __init__(self, page: BaseMembersPage, layout: MembersPageLayout) -> None:
         super().__init__(page)
+        self._layout = layout
         self._page, self._context, self._inspector = page, page.context, page.inspector
         self._pending_route: MemberRoute | None = None  # kept until the member's record is loaded
         self._type_ahead = KeystrokeBuffer(page)
@@ -54,7 +54,7 @@ class MemberNotesController(QObject):
         page.inspector.journal_created.connect(self._connect_journal)
         page.inspector.pinned_box.note.clicked.connect(self._edit_pinned)
         page.inspector.save_phone_requested.connect(self._add_phone)
-        page.inspector.composer.outgrown.connect(lambda: page.page_layout.set_large(True))
+        page.inspector.composer.outgrown.connect(lambda: self._layout.set_large(True))
 
     def _connect_journal(self, pane: MemberTimelinePane) -> None:
         pane.file_requested.connect(self.choose_file)
@@ -92,8 +92,8 @@ class MemberNotesController(QObject):
         if isinstance(route, MemberJournalRoute):
             if record is None:
                 return
-            self._page.editing.close_keeping()
-            self._page.page_layout.set_large(True)
+            self._layout.editing.close_keeping()
+            self._layout.set_large(True)
             matches = [journal_line for journal_line in record.journal if _matches_route(journal_line, route)]
             inspector.journal.clear_filters()
             inspector.journal.view.setFocus()
@@ -119,15 +119,15 @@ class MemberNotesController(QObject):
         ):
             open_contact_dialog(page, detail.id, detail.name, contact).form.focus("profession")
         elif route.person_id == detail.id:
-            page.editing.open_edit(detail.id)
+            self._layout.editing.open_edit(detail.id)
 
     def start_note(self) -> bool:
         """Focus the note composer of the current member (Ctrl+J). Return False if there is no member."""
         page, composer = self._page, self._inspector.composer
         if composer.party_id is None:
             return False
-        page.editing.close_keeping()
-        page.page_layout.open_panel()
+        self._layout.editing.close_keeping()
+        self._layout.open_panel()
         if page.member is None or page.member.detail.id != composer.party_id:
             page.load_current_record()
         if composer.is_writable:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
-from secretariat.application import Application
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
 from secretariat.core.routes import (
     ApplicantsRoute,
     ChartersRoute,
@@ -33,85 +33,181 @@ from secretariat.core.routes import (
 )
 from secretariat.features.mail.ui.shared.message_list_dialog import open_member_messages
 from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
-from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER
+from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
     GatheringKind,
-    MemberOverview,
     MemberRow,
 )
-from secretariat.features.member_directory.ui.filters import MemberFilterController, build_state_predicate
-from secretariat.features.member_directory.ui.footer_and_empty_state import (
-    MemberFooterController,
+from secretariat.features.member_directory.ui.filter_controller_and_dialog import MemberFilterController
+from secretariat.features.member_directory.ui.filter_definitions import build_state_predicate, count_states
+from secretariat.features.member_directory.ui.inspector_drafts_custom_fields import DraftAction
+from secretariat.features.member_directory.ui.list_totals_text import (
+    format_member_totals,
     format_print_summary,
-    update_members_empty_state,
+    format_visible_member_count,
 )
-from secretariat.features.member_directory.ui.inspector import MemberInspector
-from secretariat.features.member_directory.ui.inspector_drafts_custom_fields import list_member_drafts
+from secretariat.features.member_directory.ui.menu_and_bulk_actions import MemberActions
 from secretariat.features.member_directory.ui.note_and_attachment_actions import MemberNotesController
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.member_directory.ui.page_data import (
-    MemberPageSettings,
     MembersPageData,
-    build_default_page_settings,
     load_members_page,
 )
-from secretariat.features.member_directory.ui.panel_and_column_layout import MembersPageLayout
-from secretariat.features.member_directory.ui.table_columns import build_member_columns
-from secretariat.features.member_directory.ui.toolbar import MembersToolbar
+from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
+from secretariat.features.tasks.ui.shared.task_list import open_task_editor
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.page_base import Page, SearchInput
+from secretariat.ui.page_base import SearchInput
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
-from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, StatusFooter
-from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.table_search import LARGE_TABLE_ROWS
+
+
+class MemberFooterController(QObject):
+    """Keep the counts of the state chips and of the footer up to date."""
+
+    def __init__(self, page: MembersPage) -> None:
+        super().__init__(page)
+        self.page = page
+        self.saved_at = ""
+        self._last_request_id = 0  # only the result of the latest count is shown
+
+    def update_counts(self) -> None:
+        """Recount the members for the chips and the footer, in the background for a long list."""
+        page = self.page
+        rows, visible_rows, matching_rows = (
+            page.model.rows,
+            page.view.shown_rows(),
+            page.model.matching_rows(ignoring="state"),
+        )
+        currency, with_dues, is_compact = page.setting.currency, not page.editing.is_open, page.page_layout.is_compact
+        saved_at = "" if is_compact else self.saved_at
+        self._last_request_id += 1
+        request_id = self._last_request_id
+
+        def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
+            total_texts = () if is_compact else format_member_totals(visible_rows, currency, with_dues=with_dues)
+            return count_states(matching_rows), (format_visible_member_count(rows, visible_rows), *total_texts)
+
+        def show_counts(result: tuple[dict[str, int], tuple[str, ...]]) -> None:
+            if request_id == self._last_request_id:
+                page.toolbar.set_counts(result[0])
+                page.footer.set_texts(*result[1], right=_("Saved at {time}", time=saved_at) if saved_at else "")
+
+        if len(rows) > LARGE_TABLE_ROWS:
+            act(page.context, count, on_done=show_counts, lane="files", owner=self)
+        else:
+            show_counts(count())
+
+    def show_selection_count(self, count: int) -> None:
+        """Show the number of selected members. From two on, the bulk bar replaces the counts."""
+        page = self.page
+        text = ngettext(
+            "{count} member selected", "{count} members selected", count, shown=locale_formatting.format_number(count)
+        )
+        page.foot.set_selected(count, text)
+        if count > 1:
+            totals_text = " · ".join(format_member_totals(page.view.selected_rows(), page.setting.currency))
+            page.bulk.count.setToolTip(totals_text)
+            page.bulk.count.setAccessibleDescription(totals_text)
+
+    def deselect(self) -> None:
+        """Reduce the selection to the current row."""
+        view = self.page.view
+        row = view.currentIndex().row()
+        view.clearSelection()
+        if row >= 0:
+            view.selectRow(row)
+        view.setFocus()
+
+
+def update_members_empty_state(page: MembersPage) -> None:
+    """Explain why the member list is empty and offer actions to fill it."""
+    if not page.model.rows and not page.filtering.is_archived:
+        page.empty.set_texts(_("No members yet"), _("Import your members’ file, or add the first member by hand."))
+        page.empty.set_actions(
+            [
+                button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
+                button(_("Add a member"), icon="plus", on=page.new_record),
+            ]
+        )
+        return
+    typed = page.toolbar.search.text().strip()
+    state, filters_text = page.toolbar.chips.current(), page.filtering.format_active_filters()
+    title = _("No member found for “{text}”", text=typed) if typed else _("No member here")
+    former = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
+    if filters_text:
+        text = filters_text
+    elif former and state == ALL:
+        text = ngettext("{count} former member matches.", "{count} former members match.", former)
+    else:
+        text = _("Check the spelling, or type less.")
+    page.empty.set_texts(title, text)
+    names = (name for row in page.model.filtered_rows() for name in (row.name, row.representative))
+    page.empty.suggest_similar_names(typed, names, page.toolbar.search.setText)
+    actions = [button(_("Remove the filters"), "primary" if not typed else "secondary", on=page.filtering.clear)]
+    if former and state == ALL:
+        actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
+    if typed:
+        actions.append(
+            button(_("Create “{name}”", name=typed[:30]), icon="plus", on=lambda: page.editing.open_new(name=typed))
+        )
+    page.empty.set_actions(actions)
+
+
+def list_member_drafts(page: MembersPage) -> list[DraftAction]:
+    """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
+    if page.member is None:
+        return []
+    detail, actions, draft_names = page.member.detail, page.actions_, page.context.drafts.names()
+    drafts: dict[str, DraftAction] = {
+        f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
+        f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
+        f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
+        f"state:{detail.id}": (_("Draft: change of state"), actions.change_state),
+        f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
+        f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),
+        f"headcount:{detail.id}": (_("Draft: headcount"), actions.record_headcount),
+    }
+    for contact in detail.contacts:
+        drafts[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(actions.edit_contact, contact)
+    return [draft for name, draft in drafts.items() if name in draft_names]
+
 
 _FOLLOW_MS, _COUNT_MS = 80, 60
 
 
-class MembersPage(Page):
+class MembersPage(BaseMembersPage):
     """Show the filterable member table on the left, and the inspector or the editor on the right."""
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__()
-        self.context = context
-        self.setting: MemberPageSettings = build_default_page_settings()
-        self.member: MemberOverview | None = None
+        super().__init__(context)
         self._is_loaded = False
-        self._wanted_id: int | None = None
+        self.page_layout = MembersPageLayout(self)
+        self.editing = self.page_layout.editing
+        self.note_actions = MemberNotesController(self, self.page_layout)
+        self.filtering = MemberFilterController(self)
+        self.actions_ = MemberActions(self, self.filtering, self.note_actions)
+        self.footer_controller = MemberFooterController(self)
         self._build_list()
-        self._build_panel()
         self.setLayout(column(self.toolbar, (self.split, 1), spacing=0))
         self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
         self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
-        self.live, self._live_record = LiveQuery(self, context), LiveQuery(self.right, context)
+        self._live_record = LiveQuery(self.right, context)
         self.page_layout.restore()
         self._connect()
         self.load_members()
 
-    @property
-    def app(self) -> Application:
-        return self.context.opened
-
     def _build_list(self) -> None:
-        from secretariat.features.member_directory.ui.menu_and_bulk_actions import MemberActions
-
-        self.toolbar = MembersToolbar()
-        self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)
         self.model.set_filter("state", build_state_predicate(ALL))
-        self.view = RowTableView(self.model, lead=16, name=_("Members"), several=True)
         self.view.notes = lambda rows: (
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
             *format_print_summary(rows),
-        )
-        self.actions_, self.filtering, self.footer_controller = (
-            MemberActions(self),
-            MemberFilterController(self),
-            MemberFooterController(self),
         )
         self.footer = StatusFooter(
             button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
@@ -122,20 +218,9 @@ class MembersPage(Page):
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.empty = EmptyState("people", "", tone="accent")
         self.lists = make_stack(self.view, make_centred_panel(self.empty))
-        self.left = QWidget()
-        self.left.setMinimumWidth(320)
         self.left.setProperty("panel", "surface")
         self.left.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.left.setLayout(column((self.lists, 1), divider_line(), self.foot, spacing=0))
-
-    def _build_panel(self) -> None:
-        from secretariat.features.member_directory.ui.editor_controller import MemberEditorController
-
-        self.inspector = MemberInspector(self)
-        self.right = QWidget()
-        self.split = ListPanelSplitter(self.left, self.right)
-        self.page_layout = MembersPageLayout(self)
-        self.editing, self.note_actions = MemberEditorController(self), MemberNotesController(self)
 
     def _connect(self) -> None:
         toolbar, view, inspector, actions = self.toolbar, self.view, self.inspector, self.actions_
@@ -181,6 +266,7 @@ class MembersPage(Page):
         inspector.message_requested.connect(lambda message: open_sent_message(self, self.context, message))
         inspector.all_messages_requested.connect(self._show_all_messages)
         inspector.copied.connect(lambda text: self.context.notify(_("Copied: {text}", text=text)))
+        self.page_layout.compact_changed.connect(self.footer_controller.update_counts)
         self.split.layout_changed.connect(self.page_layout.update_layout)
         self.context.feed.changed.connect(self._on_data_changed)
 
@@ -257,7 +343,6 @@ class MembersPage(Page):
         return ticked if len(ticked) > 1 else self.view.shown_rows()
 
     def show_record(self, record_id: int) -> None:
-        """Select a member and open the inspector at its top, clearing the filters if necessary."""
         if (current := self.view.current_row()) is not None and current.id != record_id:
             self.inspector.panel.scroller.verticalScrollBar().setValue(0)
         if not self._is_loaded:
@@ -303,7 +388,6 @@ class MembersPage(Page):
     # Loading
 
     def load_members(self) -> None:
-        """Reload the member list in the background."""
         self.live.set_query(partial(load_members_page, archived=self.filtering.is_archived), self._on_members_loaded)
 
     def _on_members_loaded(self, data: MembersPageData) -> None:
@@ -350,7 +434,6 @@ class MembersPage(Page):
             self._record_timer.start()
 
     def load_current_record(self) -> None:
-        """Load the current member's full record for the inspector, without waiting for the debounce timer."""
         self._record_timer.stop()
         row = self.view.current_row()
         if row is None:
@@ -370,11 +453,6 @@ class MembersPage(Page):
         self._update_position()
         self.note_actions.apply_pending_route(record)
 
-    def current_rows(self) -> tuple[MemberRow, ...]:
-        """Return a tuple with the current row, or an empty tuple if there is none."""
-        row = self.view.current_row()
-        return (row,) if row is not None else ()
-
     # Display
 
     def _on_visible_rows_changed(self) -> None:
@@ -392,17 +470,11 @@ class MembersPage(Page):
 
     # Called by the page's controllers and dialogs
 
-    def reload_and_show_record(self, record_id: int) -> None:
-        """Reload the list, then select the member that was just saved."""
-        self._wanted_id = record_id
-        self.live.reload()
-
     def show_pending_drafts(self) -> None:
         """List the displayed member's unsaved drafts in the inspector."""
         self.inspector.unfinished.set_drafts(list_member_drafts(self))
 
     def refresh_counts(self) -> None:
-        """Schedule an update of the counts in the footer and the chips."""
         self._count_timer.start()
 
     def _show_all_messages(self) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
@@ -12,6 +12,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import ChangeState, Readmit, SetHeadcount
 from secretariat.features.members.rules import ENDED, STATE_LABELS, list_next_states
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
@@ -20,13 +21,10 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 DoneCallback = Callable[[], Any] | None
 
 
-def open_state_change_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that changes a member's state as of a date, which may be in the future."""
     app, today = page.app, page.setting.today
     form = FormWidget()
@@ -69,7 +67,7 @@ def open_state_change_dialog(page: MembersPage, row: MemberRow, then: DoneCallba
     return dialog
 
 
-def open_readmission_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
     app, setting = page.app, page.setting
     form = FormWidget()
@@ -100,7 +98,7 @@ def open_readmission_dialog(page: MembersPage, row: MemberRow, then: DoneCallbac
     return dialog
 
 
-def open_headcount_dialog(page: MembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
     app, today = page.app, page.setting.today
     form = FormWidget()

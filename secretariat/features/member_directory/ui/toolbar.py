@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER
-from secretariat.features.member_directory.ui.filters import STATES, FieldFilter, format_state_chip
+from secretariat.features.member_directory.ui.filter_definitions import STATES, FieldFilter, format_state_chip
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button

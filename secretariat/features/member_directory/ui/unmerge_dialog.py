@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QKeyEvent
 
@@ -11,6 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.member_directory.ui.merge_consequences import ConsequenceLine
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.merge.rows import UnmergePreview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -19,14 +18,11 @@ from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 
 class UnmergeDialog(ModalDialog):
     """Undo one merge and select the restored record."""
 
-    def __init__(self, page: MembersPage, preview: UnmergePreview) -> None:
+    def __init__(self, page: BaseMembersPage, preview: UnmergePreview) -> None:
         merge = preview.merge
         subtitle = (
             _(
@@ -72,7 +68,7 @@ class UnmergeDialog(ModalDialog):
         self.problems.show_message(str(error))
 
 
-def open_unmerge_dialog(page: MembersPage, merge_id: int) -> None:
+def open_unmerge_dialog(page: BaseMembersPage, merge_id: int) -> None:
     """Open the dialog that shows the effects of undoing a merge."""
     service = page.app.merge
     act(

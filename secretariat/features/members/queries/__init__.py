@@ -14,9 +14,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.signed_qr_codes import list_candidate_member_numbers
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, sort_name
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.rules.signed_qr_codes import list_candidate_member_numbers
 from secretariat.features.members.models import (
     Category,
     College,

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.ui.statutes.rule_fields import StatuteCountField
 from secretariat.features.members.commands import SaveCategory, SaveCollege
 from secretariat.features.members.rows import CategoryRow, CollegeRow
 from secretariat.features.members.rules import parse_exact_share
@@ -18,6 +17,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.validated_form_grid import make_field_validator
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ class MemberCategoryCard(_GroupCard):
 
     def __init__(self, section: CategoriesSection, record: CategoryRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position)
-        votes = StatuteCountField(may_be_none=False)
+        votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Votes each"), votes, 4)
         self.is_voting, self.is_honorary = QCheckBox(_("votes")), QCheckBox(_("honorary, never owes dues"))

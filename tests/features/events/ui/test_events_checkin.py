@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import EventRoute, WriteToParticipantsRoute
-from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules import EventKind, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel

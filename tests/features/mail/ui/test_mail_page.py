@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
 from secretariat.core.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute, MemberRoute
-from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing

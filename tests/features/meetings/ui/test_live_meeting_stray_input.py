@@ -9,7 +9,7 @@ from itertools import product
 import pytest
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 
-from secretariat.features.association.rules.signed_qr_codes import build_card_code
+from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage

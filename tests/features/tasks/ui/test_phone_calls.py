@@ -18,7 +18,7 @@ from secretariat.core.routes import (
     WriteToMembersRoute,
 )
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
-from secretariat.features.member_directory.ui.footer_and_empty_state import format_print_summary
+from secretariat.features.member_directory.ui.list_totals_text import format_print_summary
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import Channel, PartyKind, State
 from secretariat.features.search.rules import SearchGroup

@@ -12,8 +12,8 @@ from sqlalchemy.exc import IntegrityError
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.signed_qr_codes import CodeRejectedError, list_candidate_member_numbers
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.rules.signed_qr_codes import CodeRejectedError, list_candidate_member_numbers
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.commands import CorrectRoll, MeetingCheckIn, MeetingCheckOut

@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.association.rules.signed_qr_codes import ScannedCodeVerifier
+from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _
-from secretariat.features.association.rules.signed_qr_codes import CodeStatus, is_code_or_prefix, is_scanned_code
+from secretariat.core.signed_qr_codes import CodeStatus, is_code_or_prefix, is_scanned_code
 from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS, PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import SHORTCUT_LETTERS

@@ -7,6 +7,14 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from secretariat.core.signed_qr_codes import (
+    CodeStatus,
+    PrintedCode,
+    ScannedCodeVerifier,
+    is_card_number,
+    is_code_or_prefix,
+    list_candidate_member_numbers,
+)
 from secretariat.core.text_normalization import (
     is_named_in,
     name_key,
@@ -14,14 +22,6 @@ from secretariat.core.text_normalization import (
     normalize,
     parse_search_terms,
     split_words,
-)
-from secretariat.features.association.rules.signed_qr_codes import (
-    CodeStatus,
-    PrintedCode,
-    ScannedCodeVerifier,
-    is_card_number,
-    is_code_or_prefix,
-    list_candidate_member_numbers,
 )
 from secretariat.features.meetings.live_meeting.rules import Elector
 

@@ -6,30 +6,11 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core import locale_formatting
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.features.association.rules import ParameterType, StatuteParameterSpec
 from secretariat.features.meetings.ui.statutes.rule_explanations import QUORUM_FRACTIONS
-from secretariat.ui.widgets.count_and_money_fields import ValueEdit
+from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-
-
-class StatuteCountField(ValueEdit[int]):
-    """Edit a whole number. If ``may_be_none``, an empty field means no limit."""
-
-    def __init__(self, *, may_be_none: bool) -> None:
-        super().__init__()
-        self._may_be_none = may_be_none
-        if may_be_none:
-            self.setPlaceholderText(_("no limit"))
-
-    def checked_value(self) -> int | None:
-        return super().checked_value() if self._may_be_none else self._parse(self.text())
-
-    def _parse(self, text: str) -> int:
-        if not text.strip().isdigit():
-            raise UserError(N_("Type a number between {low} and {high}."), low=0, high=365)
-        return int(text)
 
 
 class FractionField(ComboField):
@@ -59,4 +40,4 @@ def build_statute_control(parameter: StatuteParameterSpec) -> Any:
         return ComboField([(str(choice), _(text)) for choice, text in parameter.words.items()])
     if parameter.type is ParameterType.FRACTION:
         return FractionField()
-    return StatuteCountField(may_be_none=parameter.type is ParameterType.LIMIT)
+    return WholeNumberEdit(may_be_none=parameter.type is ParameterType.LIMIT)

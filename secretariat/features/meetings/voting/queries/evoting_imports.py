@@ -12,8 +12,8 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.signed_qr_codes import compute_code_signature
 from secretariat.db.statement_cache import load_records_by
-from secretariat.features.association.rules.signed_qr_codes import compute_code_signature
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail

@@ -13,12 +13,29 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import name_key, normalize
-from secretariat.features.member_directory.ui.formatters_and_sort_keys import LEGAL_FORMS
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+
+LEGAL_FORMS = (
+    "SAS",
+    "SASU",
+    "SARL",
+    "EURL",
+    "SA",
+    "SNC",
+    "SCOP",
+    "SCIC",
+    "SCI",
+    "GIE",
+    "EI",
+    N_("Micro-enterprise"),
+    N_("Association"),
+    N_("Public body"),
+    N_("Local authority"),
+)
 
 CodeParser = Callable[[str], Any]
 _UNKNOWN_NAME_MESSAGE = N_("No member has this name: choose one from the list, or leave the field empty.")

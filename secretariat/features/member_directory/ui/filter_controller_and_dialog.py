@@ -1,31 +1,43 @@
-"""Edit criteria on member fields, to filter the list once or to save them as a dynamic list."""
+"""Apply the filters of the member list, and edit criteria to filter it once or to save them as a list."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any
 
-from PySide6.QtCore import QSize, Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtCore import QObject, QSize, Signal
+from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_number
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS
 from secretariat.features.member_directory.member_filter_evaluation import (
+    ALL,
     CANDIDATES,
     FORMER,
     GROUP,
     LATE,
+    SEARCH,
     UP_TO_DATE,
     FilterFieldType,
     MemberFilterField,
+    build_filter_fields,
     build_list_predicate,
+    build_member_predicate,
     format_criterion_value,
     get_filter_field,
     parse_criterion,
     to_criterion_value,
 )
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.filter_definitions import (
+    MemberFilterChoice,
+    build_field_filters,
+    build_state_predicate,
+    format_state_chip,
+)
+from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import SaveList
 from secretariat.features.members.rows import SavedListRow
 from secretariat.features.members.rules import PARTY_KIND_LABELS
@@ -48,9 +60,6 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-if TYPE_CHECKING:
-    from secretariat.features.member_directory.ui.page import MembersPage
-
 CriterionInput = tuple[str, str, str]
 _COUNT_MS = 150
 
@@ -60,10 +69,12 @@ class CriterionLine(QWidget):
 
     changed = Signal()
 
-    def __init__(self, page: MembersPage, typed: Sequence[str], remove: Callable[[CriterionLine], None]) -> None:
+    def __init__(
+        self, filtering: MemberFilterController, typed: Sequence[str], remove: Callable[[CriterionLine], None]
+    ) -> None:
         super().__init__()
-        self._page, (key, test, text) = page, typed
-        subjects = page.filtering.subjects
+        self._filtering, (key, test, text) = filtering, typed
+        subjects = filtering.subjects
         self._subjects = subjects | {key: get_filter_field(key, subjects)}
         self.field = with_accessible_name(
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
@@ -95,7 +106,9 @@ class CriterionLine(QWidget):
         subject = self.subject
         self.test.set_options([(relation, _(relation.label)) for relation in subject.field_type.value])
         self.test.set_value(test if test in subject.field_type.value else subject.field_type.value[0])
-        choices = _build_value_choices(subject, self._page) if subject.field_type is FilterFieldType.WORD else {}
+        choices = (
+            _build_value_choices(subject, self._filtering.page) if subject.field_type is FilterFieldType.WORD else {}
+        )
         # keep a saved value that no member has today
         choices |= {text: text} if text and text not in choices else {}
         self.choice.set_options([("", _("Choose…")), *choices.items()])
@@ -119,9 +132,9 @@ class CriteriaEdit(QWidget):
 
     value_changed = Signal(object)
 
-    def __init__(self, page: MembersPage) -> None:
+    def __init__(self, filtering: MemberFilterController) -> None:
         super().__init__()
-        self._page = page
+        self._page, self._filtering = filtering.page, filtering
         self.lines: list[CriterionLine] = []
         self._lines = column(spacing=6)
         self.more = button(_("Add a criterion"), "link", icon="plus", compact=True, on=self._add_blank_line)
@@ -149,7 +162,7 @@ class CriteriaEdit(QWidget):
         self._update_count()
 
     def _add(self, typed: Sequence[str]) -> CriterionLine:
-        line = CriterionLine(self._page, typed, self._remove)
+        line = CriterionLine(self._filtering, typed, self._remove)
         line.changed.connect(self._on_changed)
         self.lines.append(line)
         self._lines.addWidget(line)
@@ -172,9 +185,7 @@ class CriteriaEdit(QWidget):
 
     def _update_count(self) -> None:
         try:
-            predicate = build_list_predicate(
-                self.checked_value(), self._page.filtering.subjects, self._page.setting.today
-            )
+            predicate = build_list_predicate(self.checked_value(), self._filtering.subjects, self._page.setting.today)
         except UserError:
             self.count.clear()
             return
@@ -182,11 +193,11 @@ class CriteriaEdit(QWidget):
         self.count.setText(ngettext("{count} member today", "{count} members today", count, shown=format_number(count)))
 
 
-def _build_value_choices(subject: MemberFilterField, page: MembersPage) -> dict[str, str]:
+def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> dict[str, str]:
     """Return the labels of a choice field's possible values, by criterion value."""
     setting = page.setting
     choices_by_key = {
-        GROUP: {state: page.filtering.state_label(state) for state in (UP_TO_DATE, LATE, CANDIDATES, FORMER)},
+        GROUP: {state: format_state_chip(state) for state in (UP_TO_DATE, LATE, CANDIDATES, FORMER)},
         "status": {status.value: _(label) for status, label in STATUS_LABELS.items()},
         "kind": {kind.value: _(label) for kind, label in PARTY_KIND_LABELS.items()},
         "category": {str(category.id): category.name for category in setting.categories},
@@ -201,9 +212,10 @@ def _build_value_choices(subject: MemberFilterField, page: MembersPage) -> dict[
     return {choice.value: choice.text for choice in page.toolbar.filters[subject.key].choices}
 
 
-def open_saved_list_dialog(page: MembersPage, saved: SavedListRow | None = None) -> FormDialog:
+def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRow | None = None) -> FormDialog:
     """Open the criteria dialog on a saved list, or on the active filters if ``saved`` is None."""
-    form, edit, filtering, members = FormWidget(), CriteriaEdit(page), page.filtering, page.app.members
+    page = filtering.page
+    form, edit, members = FormWidget(), CriteriaEdit(filtering), page.app.members
     form.add(
         "criteria",
         _("Criteria"),
@@ -263,3 +275,171 @@ def open_saved_list_dialog(page: MembersPage, saved: SavedListRow | None = None)
     if not criteria:
         form.focus("criteria")
     return dialog
+
+
+_LIST = "list"
+
+
+class MemberFilterController(QObject):
+    """Apply and remove the filters of the member list, and keep the toolbar in sync."""
+
+    def __init__(self, page: BaseMembersPage) -> None:
+        super().__init__(page)
+        self.page = page
+        self.is_archived = False
+        self.subjects = build_filter_fields(page.setting.extra_fields)
+        self.criteria: tuple[Criterion, ...] = ()
+        self.saved: SavedListRow | None = None
+        self._wanted_id: int | None = None
+
+    def refresh_filters(self, rows: Iterable[MemberRow]) -> None:
+        """Rebuild the filter choices from reloaded rows and re-evaluate the active saved list."""
+        page = self.page
+        self.subjects, filters = build_filter_fields(page.setting.extra_fields), build_field_filters(rows, page.setting)
+        # a custom field was removed or renamed
+        for removed in page.toolbar.values.keys() - filters.keys():
+            self.set_field_filter(removed, "")
+        page.toolbar.set_filters(filters)
+        wanted, self._wanted_id = self._wanted_id, None
+        if wanted is not None:
+            self.show_list(wanted)
+        elif self.saved is not None:
+            saved = self._find_saved_list(self.saved.id)
+            self._set_criteria(saved.criteria if saved else (), saved)
+
+    def show_list(self, list_id: int) -> None:
+        """Show the members of a saved list and clear all other filters."""
+        if (saved := self._find_saved_list(list_id)) is None:
+            self.page.context.notify(_("This list no longer exists."), kind="refused")
+        else:
+            self.show_criteria(saved.criteria, saved)
+
+    def reload_and_show_list(self, list_id: int) -> None:
+        """Reload the page, then show the members of a list that was just saved."""
+        self._wanted_id = list_id
+        self.page.live.reload()
+
+    def show_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None = None) -> None:
+        """Show the members that match the criteria and clear all other filters."""
+        self.clear()
+        self._set_criteria(criteria, saved)
+
+    def clear_criteria(self) -> None:
+        """Remove the active saved list or criteria, keeping the other filters."""
+        self._set_criteria((), None)
+
+    def collect_active_criteria(self) -> tuple[Criterion, ...]:
+        """Return all active filters, including the state chip and the search text, as criteria."""
+        toolbar = self.page.toolbar
+        state, typed = toolbar.chips.current(), toolbar.search.text().strip()
+        return (
+            *([Criterion(GROUP, CriterionOperator.IS, state)] if state != ALL else []),
+            *self.criteria,
+            *(criterion for choice in self._active_choices() for criterion in choice.criteria),
+            *([Criterion(SEARCH, CriterionOperator.CONTAINS, typed)] if typed else []),
+        )
+
+    def count_list_members(self, saved: SavedListRow) -> int:
+        """Count the members that match a saved list today."""
+        return sum(
+            map(build_list_predicate(saved.criteria, self.subjects, self.page.setting.today), self.page.model.rows)
+        )
+
+    def _find_saved_list(self, list_id: int) -> SavedListRow | None:
+        return next((saved_list for saved_list in self.page.setting.lists if saved_list.id == list_id), None)
+
+    def _set_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None) -> None:
+        page, had_criteria = self.page, bool(self.criteria)
+        self.criteria, self.saved = criteria, saved
+        count_text = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
+        page.toolbar.set_list_name(saved.name if saved else count_text)
+        page.model.set_filter(
+            _LIST, build_list_predicate(criteria, self.subjects, page.setting.today) if criteria else None
+        )
+        if had_criteria != bool(criteria):
+            self.choose_state(page.toolbar.chips.current())
+
+    def _active_choices(self) -> list[MemberFilterChoice]:
+        toolbar = self.page.toolbar
+        return [*filter(None, (toolbar.filters[key].choice(value) for key, value in toolbar.values.items()))]
+
+    def search(self, text: str) -> None:
+        """Show only the members that match every word of ``text``."""
+        self.page.model.set_search(text)
+
+    def choose_state(self, state: str) -> None:
+        """Filter the members by state chip.
+
+        With active criteria, ``ALL`` filters nothing: the criteria decide whether former members are shown.
+        """
+        self.page.model.set_filter("state", None if self.criteria and state == ALL else build_state_predicate(state))
+
+    def set_field_filter(self, key: str, value: str) -> None:
+        """Apply a field filter, or remove it if ``value`` is empty."""
+        toolbar = self.page.toolbar
+        values = dict(toolbar.values)
+        field_filter = toolbar.filters.get(key)
+        choice = field_filter.choice(value) if field_filter is not None and value else None
+        if choice is None:
+            values.pop(key, None)
+        else:
+            values[key] = value
+        toolbar.set_values(values)
+        predicate = (
+            None if choice is None else build_member_predicate(choice.criteria, self.subjects, self.page.setting.today)
+        )
+        self.page.model.set_filter(key, predicate)
+
+    def format_active_filters(self, *extra_labels: str) -> str:
+        """Return a sentence that lists the active filters and ``extra_labels``, or "" if there are none.
+
+        Example: « Filtres en vigueur : En retard, Niort. »
+        """
+        toolbar = self.page.toolbar
+        state = toolbar.chips.current()
+        labels = (
+            toolbar.list_name,
+            "" if state == ALL else format_state_chip(state),
+            *(choice.text for choice in self._active_choices()),
+            _("Archived records") if self.is_archived else "",
+            *extra_labels,
+        )
+        joined = ", ".join(filter(None, labels))
+        return _("Filters in force: {filters}.", filters=joined) if joined else ""
+
+    def clear(self) -> None:
+        """Remove all filters and the search text."""
+        toolbar = self.page.toolbar
+        for key in tuple(toolbar.values):
+            self.set_field_filter(key, "")
+        self.clear_criteria()
+        if self.is_archived:
+            self.show_archived(False)
+        toolbar.search.clear()
+        self.page.model.set_search("")
+        toolbar.chips.choose(ALL)
+
+    def show_archived(self, is_archived: bool) -> None:
+        """Switch the list between archived and current records."""
+        if is_archived != self.is_archived:
+            self.is_archived = self.page.toolbar.is_archived = is_archived
+            self.page.toolbar.fit()
+            self.page.load_members()
+
+    def add_saved_list_actions(self, menu: QMenu) -> None:
+        """Add the saved lists with their counts to the filter menu, and actions to edit or create one."""
+
+        if self.is_archived:
+            return
+        for saved_list in self.page.setting.lists:
+            action = menu.addAction(f"{saved_list.name} ({format_number(self.count_list_members(saved_list))})")
+            action.setCheckable(True)
+            action.setChecked(self.saved is not None and self.saved.id == saved_list.id)
+            action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
+        if self.saved is not None and not self.page.app.store.is_read_only:
+            menu.addAction(_("Change this list…")).triggered.connect(lambda: open_saved_list_dialog(self, self.saved))
+        action_text = (
+            _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New list, on any field…")
+        )
+        menu.addAction(action_text).triggered.connect(lambda: open_saved_list_dialog(self, None))
+        menu.addSeparator()
