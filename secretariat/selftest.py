@@ -213,10 +213,11 @@ def _check_migration(state: dict[str, Any]) -> str:
 def _check_demo(state: dict[str, Any]) -> str:
     from secretariat.bootstrap import new_association, open_association
     from secretariat.core.workstation_settings import load_settings
+    from secretariat.demo.build import build_demo
 
     file = state["folder"] / "é è.secretariat"
     app = state["app"] = new_association(file, load_settings())
-    app.build_demonstration()
+    build_demo(app)
     app.close()
     app = state["app"] = open_association(file, load_settings())
     report = app.check()

@@ -399,16 +399,6 @@ class Application:
         with self.store.read() as unit:
             return load_journal_history(unit.session, table=table, row_id=row_id, limit=limit, before_id=before_id)
 
-    def build_demonstration(
-        self, *, profile: str = "metropole", members: int | None = None, progress: Progress | None = None
-    ) -> None:
-        """Fill this empty database with the demonstration association. This cannot be undone."""
-        from secretariat.demo.build import PROFILES, build_demo
-
-        today = self.clock.today(PROFILES[profile].time_zone)
-        build_demo(self, profile=profile, members=members, today=today, progress=progress or Progress())
-        self.store.make_history_permanent()
-
     import_sample_statement = lazy_import("features.bank.demo:import_sample_statement")
     anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
     check = lazy_import("application.integrity_checks:build_integrity_report")

@@ -66,7 +66,7 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
 
     Without a screen, write sample membership cards and convocations beside the file instead.
     """
-    from secretariat.demo.build import check_demo_member_count, is_demo_reusable, remove_old_demo
+    from secretariat.demo.build import build_demo, check_demo_member_count, is_demo_reusable, remove_old_demo
 
     check_demo_member_count(arguments.profile, arguments.members)
     file = check_output_path(arguments.file)
@@ -76,7 +76,7 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
     else:
         remove_old_demo(file)
         app = context.create(str(file))
-        app.build_demonstration(profile=arguments.profile, members=arguments.members, progress=ConsoleProgress())
+        build_demo(app, profile=arguments.profile, members=arguments.members, progress=ConsoleProgress())
         echo(_("Demonstration association written: {file}", file=file))
     if arguments.no_window:
         return

@@ -12,6 +12,8 @@ from secretariat.core.date_parsing_and_holidays import is_working_day
 from secretariat.demo import sample_names
 from secretariat.features.association.rules import Territory
 
+BOARD_RESERVE_COUNT = 22  # candidates and former members of the board
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DemoProfile:
@@ -22,6 +24,8 @@ class DemoProfile:
     short_name: str
     tagline: str
     domain: str
+    city: str
+    postcode: str
     currency: str
     time_zone: str
     members: int
@@ -48,6 +52,8 @@ METROPOLE = DemoProfile(
     short_name="",
     tagline="Le cluster des entreprises du numérique",
     domain="arvenne-numerique.example",
+    city="Niort",
+    postcode="79000",
     currency="EUR",
     time_zone="Europe/Paris",
     members=184,
@@ -66,6 +72,8 @@ CALEDONIE = DemoProfile(
     short_name="",
     tagline="Le cluster du numérique calédonien",
     domain="caillou-numerique.example",
+    city="Nouméa",
+    postcode="98800",
     currency="XPF",
     time_zone="Pacific/Noumea",
     members=108,

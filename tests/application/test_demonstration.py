@@ -19,7 +19,7 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.demo.association_profiles import PROFILES, DemoProfile
-from secretariat.demo.build import check_demo_member_count
+from secretariat.demo.build import build_demo, check_demo_member_count
 from secretariat.demo.event_and_assembly_dates import is_year_end_break, schedule_events
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
@@ -44,7 +44,7 @@ def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metr
 
     def build(file: Path) -> None:
         application = Application(Store.create(file, clock=FixedClock(now), actor="A", workstation="s"))
-        application.build_demonstration(profile=profile)
+        build_demo(application, profile=profile)
         application.close()
 
     former = get_language()
@@ -229,7 +229,7 @@ def test_this_years_assembly_is_prepared(shown: Application) -> None:
 
 def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: Application) -> None:
     app = Application(Store.create(tmp_path / "again.secretariat", clock=shown.clock, actor="A", workstation="s"))
-    app.build_demonstration()
+    build_demo(app)
     assert app.check() == shown.check()
     # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
     first = app.meetings.find("2025-AGO-01")
@@ -262,6 +262,6 @@ def test_it_is_made_with_as_few_members_as_its_board_needs_and_not_with_fewer(
     with pytest.raises(UserError, match="38"):
         check_demo_member_count("caledonie", 37)
     app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", workstation="s"))
-    app.build_demonstration(profile="caledonie", members=38)
+    build_demo(app, profile="caledonie", members=38)
     assert app.store.check_integrity() == "ok"
     app.close()

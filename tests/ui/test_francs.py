@@ -17,6 +17,7 @@ from secretariat.application import Application
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
+from secretariat.demo.build import build_demo
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
@@ -49,7 +50,7 @@ NO_FRANC = re.compile(r".{0,30}(?:€|\b(?:euros?|EUR|FEC)\b|\d,\d\d(?!\d|\s%)|\
 def _build(file: Path) -> None:
     """Build a New Caledonian demo with a deposit slip, corrected call, TGC invoice, credit note and statement."""
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
-    app.build_demonstration(profile="caledonie", members=40)
+    build_demo(app, profile="caledonie", members=40)
     small = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
     app.dues.record_headcounts(RecordHeadcounts(counts={small.id: 300}))
     app.dues.correct_calls(

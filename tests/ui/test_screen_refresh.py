@@ -16,6 +16,7 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
+from secretariat.demo.build import build_demo
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate
@@ -217,7 +218,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
         connection.execute("CREATE DATABASE seats")
     application = bootstrap.new_association(address, settings)
-    application.build_demonstration(members=40)
+    build_demo(application, members=40)
     ensure_bank_statement(application)  # the window writes nothing itself: it would say when it did
     application.store.close()
     window.open_target(address)

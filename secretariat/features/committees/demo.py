@@ -6,12 +6,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import count
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, DemoProfile
 from secretariat.demo.sample_names import FIRST_NAMES
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+from secretariat.features.events.rules import EventKind
+from secretariat.features.members.rules import State
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 LOTS, TERM_YEARS, ELECTED_LOT = 3, 3, 2
 _HISTORY_FROM = date(2018, 1, 1)
@@ -243,3 +249,40 @@ def _save_mandate(
             mandate_id=mandate_id,
         )
     )
+
+
+def choose_board(
+    app: Application, profile: DemoProfile, people: Sequence[CommitteePersonChoice], today: date
+) -> tuple[list[CommitteePersonChoice], list[CommitteePersonChoice]]:
+    """Choose among long-standing members the board, alternating women and men, then its candidates and leavers."""
+    joined = {row.id: row.joined_on for row in app.overview.rows() if row.state is State.ACTIVE}
+    long_ago = date(today.year - 4, 1, 1)
+    eligible = sorted(people, key=lambda person: max(long_ago, joined.get(person.organisation_id or 0) or date.max))
+    board = _pick_one_per_organisation(eligible, profile.board)
+    board.sort(key=lambda person: not is_woman(person))
+    alternating = [person for pair in zip(board[::2], board[1::2][::-1], strict=True) for person in pair]
+    reserve = _pick_one_per_organisation(eligible, profile.board + BOARD_RESERVE_COUNT)
+    return alternating, [person for person in reserve if person not in board]
+
+
+def _pick_one_per_organisation(people: list[CommitteePersonChoice], count: int) -> list[CommitteePersonChoice]:
+    """Return the first ``count`` people who belong to different organisations."""
+    chosen, seen = [], set()
+    for person in people:
+        if person.organisation_id not in seen:
+            seen.add(person.organisation_id)
+            chosen.append(person)
+        if len(chosen) == count:
+            break
+    return chosen
+
+
+def assign_events_to_committees(services: Any, committee_ids: Mapping[CommitteeKind, int], today: date) -> None:
+    """Assign the club events and the commission events to their committees."""
+    rows = services.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
+    for kind, committee_kind in (
+        (EventKind.CLUB, CommitteeKind.CLUB),
+        (EventKind.COMMISSION, CommitteeKind.COMMISSION),
+    ):
+        if ids := [row.id for row in rows if row.kind is kind]:
+            services.events.assign_events_to_committee(ids, committee_ids[committee_kind])

@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING
 
 from secretariat.features.committees import FEATURE
 from secretariat.hookspecs.database import MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -25,3 +27,23 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     from secretariat.features.committees.departure_notices import build_mandate_notices
 
     yield from build_mandate_notices(unit)
+
+
+@DEMO_STEPS.implement(FEATURE, order=40)
+def _create_demo_committees(demo: DemoContext) -> None:
+    from secretariat.features.committees.demo import COMMISSION_SEATS, choose_board, create_demo_committees
+
+    people = [person for person in demo.app.committees.person_choices()[:4000] if person.organisation_id is not None]
+    demo.random.shuffle(people)
+    demo.people = people
+    demo.board = create_demo_committees(
+        demo.app, demo.profile, *choose_board(demo.app, demo.profile, people, demo.today)
+    )
+    demo.commission = [demo.board.people[seat] for seat in COMMISSION_SEATS]
+
+
+@DEMO_STEPS.implement(FEATURE, order=51)
+def _assign_demo_events(demo: DemoContext) -> None:
+    from secretariat.features.committees.demo import assign_events_to_committees
+
+    assign_events_to_committees(demo.app, demo.board.committees, demo.today)

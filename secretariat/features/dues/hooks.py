@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.dues import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -52,3 +54,11 @@ CLI_COMMANDS.add(
     ),
     order=20,
 )
+
+
+@DEMO_STEPS.implement(FEATURE, order=30)
+def _create_demo_dues(demo: DemoContext) -> None:
+    from secretariat.features.dues.demo import create_demo_dues, create_demo_scale
+
+    scale_id = create_demo_scale(demo.app, demo.profile, demo.categories, demo.today)
+    create_demo_dues(demo.app, demo.random, demo.profile, scale_id, demo.today, demo.progress)

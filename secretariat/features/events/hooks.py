@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.events import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -43,3 +45,10 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("events", "badges", "certificates"), _add_commands), order=30)
+
+
+@DEMO_STEPS.implement(FEATURE, order=50)
+def _create_demo_events(demo: DemoContext) -> None:
+    from secretariat.features.events.demo.past_events import create_demo_events
+
+    demo.events = create_demo_events(demo)

@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.grants import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -42,3 +44,10 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("subsidies",), _add_commands))
+
+
+@DEMO_STEPS.implement(FEATURE, order=62)
+def _create_demo_grants(demo: DemoContext) -> None:
+    from secretariat.features.grants.demo import create_demo_grants
+
+    create_demo_grants(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -81,3 +84,24 @@ CLI_COMMANDS.add(
     ),
     order=40,
 )
+
+
+@DEMO_STEPS.implement(FEATURE, order=11)
+def _create_demo_statutes(demo: DemoContext) -> None:
+    from secretariat.features.meetings.demo.statutes import iter_demo_statutes
+
+    demo.app.association.set_statute(*iter_demo_statutes(date(demo.today.year - 6, 1, 1)))
+
+
+@DEMO_STEPS.implement(FEATURE, order=70)
+def _create_older_demo_meetings(demo: DemoContext) -> None:
+    from secretariat.features.meetings.demo.meetings import create_older_meetings
+
+    create_older_meetings(demo)
+
+
+@DEMO_STEPS.implement(FEATURE, order=74)
+def _create_latest_demo_meetings(demo: DemoContext) -> None:
+    from secretariat.features.meetings.demo.meetings import create_latest_meetings
+
+    create_latest_meetings(demo)

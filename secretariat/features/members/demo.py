@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from random import Random
+from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.demo import sample_names
 from secretariat.demo.association_profiles import DemoProfile, generate_headcounts
 from secretariat.features.association.rules import Territory
-from secretariat.features.members.commands import NewConsent, NewContact, NewMemberData
+from secretariat.features.members.commands import NewConsent, NewContact, NewMemberData, SaveCategory, SaveCollege
+from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 HONORARY = 6
 CANDIDATES = 4
@@ -260,3 +266,29 @@ def _inflect_job_title(function: str, civility: str) -> str:
     """Put a job title in the gender of the civility, for example « Gérante » for « Mme »."""
     forms = {word: pair[civility == "Mme"] for pair in sample_names.GENDERED_FORMS for word in pair}
     return " ".join(forms.get(word, word) for word in function.split(" "))
+
+
+def create_demo_categories(app: Application) -> tuple[Mapping[str, int], Mapping[str, int]]:
+    """Create the member categories and the colleges, and return the ids of both by category key."""
+    names = {"company": "Entreprises", "public": "Écoles et collectivités", "honorary": "Membres d’honneur"}
+    categories = {
+        key: app.members.save_category(SaveCategory(name=name, position=position, is_honorary=key == "honorary"))
+        for position, (key, name) in enumerate(names.items())
+    }
+    colleges = {
+        key: app.members.save_college(SaveCollege(name=name, position=position))
+        for position, (key, name) in enumerate((("company", "Entreprises"), ("public", "Écoles et collectivités")))
+    }
+    return categories, {**colleges, "honorary": colleges["company"]}
+
+
+def save_demo_members(app: Application, members: Sequence[NewMemberData]) -> None:
+    """Save the members with a headcount on their joining date, so that the reports of earlier years have jobs."""
+    party_ids = app.members.add_members_in_bulk(members)
+    rows = [
+        {"party_id": party_id, "counted_on": member.joined_on, "count": member.headcount}
+        for party_id, member in zip(party_ids, members, strict=True)
+        if member.joined_on not in (None, member.headcount_on)
+    ]
+    with app.store.write(N_("Earlier headcounts recorded")) as unit:
+        unit.insert_rows(Headcount, rows)

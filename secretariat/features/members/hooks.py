@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.members import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -35,3 +37,19 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("cards",), _add_commands), order=10)
+
+
+@DEMO_STEPS.implement(FEATURE, order=20)
+def _create_demo_members(demo: DemoContext) -> None:
+    from secretariat.features.members.demo import create_demo_categories, generate_demo_members, save_demo_members
+
+    demo.categories, colleges = create_demo_categories(demo.app)
+    demo.members = generate_demo_members(
+        demo.random,
+        demo.profile,
+        today=demo.today,
+        active_count=demo.member_count,
+        categories=demo.categories,
+        colleges=colleges,
+    )
+    save_demo_members(demo.app, demo.members)

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from types import ModuleType
+from typing import TYPE_CHECKING
 
 from secretariat.features.press import FEATURE
 from secretariat.hookspecs.database import MODELS
+from secretariat.hookspecs.demo import DEMO_STEPS
+
+if TYPE_CHECKING:
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -13,3 +18,18 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.press import models
 
     return [models]
+
+
+@DEMO_STEPS.implement(FEATURE, order=63)
+def _create_earlier_demo_coverage(demo: DemoContext) -> None:
+    from secretariat.features.press.demo import create_earlier_coverage
+
+    if demo.is_full:
+        create_earlier_coverage(demo.app, demo.profile, demo.today)
+
+
+@DEMO_STEPS.implement(FEATURE, order=87)
+def _create_demo_press(demo: DemoContext) -> None:
+    from secretariat.features.press.demo import create_demo_press
+
+    create_demo_press(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)

@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -34,3 +36,10 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))
+
+
+@DEMO_STEPS.implement(FEATURE, order=76)
+def _backdate_demo_report(demo: DemoContext) -> None:
+    from secretariat.features.reports.demo import backdate_approved_report
+
+    backdate_approved_report(demo)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any
 
@@ -11,7 +12,7 @@ from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.tasks.rules import NoteKind
 
 
-def create_demo_notes(services: Any, people: list[Any], today: date) -> None:
+def create_demo_notes(services: Any, people: Sequence[Any], today: date) -> None:
     """Create a pinned note, a phone call note with its task, and a task without a member."""
     active = {row.id for row in services.overview.rows(today) if row.state is State.ACTIVE}
     callers = (person for person in people if person.organisation_id in active)

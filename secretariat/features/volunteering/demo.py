@@ -1,4 +1,4 @@
-"""Create the demo volunteer hours, and a group of three related members."""
+"""Create the demo volunteer hours."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from secretariat.features.committees.demo import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent
 from secretariat.features.events.rules import EventKind, RegistrationState
-from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import State
 from secretariat.features.recurrence.rules import NthWeekday
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
@@ -101,16 +100,3 @@ def record_attendance_hours(services: Any, years: range, pending_count: int = 0)
             if occasion.minutes
         }:
             services.service(VolunteeringService).record_hours(year, keys)
-
-
-def link_demo_subsidiaries(services: Any, profile: DemoProfile, board_party_ids: set[int]) -> None:
-    """Make two member companies subsidiaries of a third. None of the three sits on the board."""
-    meeting_id = services.meetings.find(services.next_assembly_reference())
-    roll = services.meetings.roll(meeting_id).entries
-    voters = [entry.party_id for entry in roll if entry.may_vote and entry.college == "Entreprises"]
-    parent_id, *subsidiary_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids][-9::3]
-    for party_id in subsidiary_ids:
-        version = services.members.member(party_id).version
-        services.members.edit_member(
-            EditMember(party_id=party_id, version=version, parent_id=parent_id, territory=profile.territory)
-        )

@@ -208,7 +208,7 @@ class AssociationOpener(QObject):
         settings = self._window.settings
 
         def work(progress: Progress) -> OpenedAssociation:
-            from secretariat.demo.build import remove_old_demo
+            from secretariat.demo.build import build_demo, remove_old_demo
 
             file = _demonstration_file()
             try:
@@ -217,7 +217,7 @@ class AssociationOpener(QObject):
                 raise build_write_error(error, file) from error
             app = self.new_with(str(file), settings)
             try:
-                app.build_demonstration(progress=progress)
+                build_demo(app, progress=progress)
             except BaseException:
                 app.close()
                 file.unlink(missing_ok=True)

@@ -16,6 +16,7 @@ from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.workstation_settings import Settings
+from secretariat.demo.build import build_demo
 from secretariat.features.dashboard.todos import DashboardDetail
 from secretariat.features.dashboard.ui.page import DashboardLoader
 from secretariat.features.members.commands import SaveCollege
@@ -33,7 +34,7 @@ def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
     def build(file: Path) -> None:
         app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
         try:
-            app.build_demonstration(members=40)
+            build_demo(app, members=40)
         finally:
             app.store.close()
 

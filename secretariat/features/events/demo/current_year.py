@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
@@ -13,7 +13,6 @@ from zoneinfo import ZoneInfo
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.event_and_assembly_dates import SERIES, DemoEventSeries, schedule_events
-from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
 
@@ -44,17 +43,6 @@ def generate_demo_events(
         entry for entry in schedule_events(profile, today.year + 1, profile.events) if entry[0] <= today + _LOOKAHEAD
     )
     return [_generate_event(random, profile, index, *entry, today, guests, city) for index, entry in enumerate(dates)]
-
-
-def assign_events_to_committees(services: Any, committee_ids: Mapping[CommitteeKind, int], today: date) -> None:
-    """Assign the club events and the commission events to their committees."""
-    rows = services.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
-    for kind, committee_kind in (
-        (EventKind.CLUB, CommitteeKind.CLUB),
-        (EventKind.COMMISSION, CommitteeKind.COMMISSION),
-    ):
-        if ids := [row.id for row in rows if row.kind is kind]:
-            services.events.assign_events_to_committee(ids, committee_ids[committee_kind])
 
 
 def record_last_training_attendance(services: Any, today: date) -> None:

@@ -10,9 +10,16 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
-from secretariat.demo.event_and_assembly_dates import compute_report_year, schedule_events
+from secretariat.demo.context import DemoContext
+from secretariat.demo.event_and_assembly_dates import compute_report_year, is_year_end_break, schedule_events
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
-from secretariat.features.events.demo.current_year import DemoAttendee, build_series_event, estimate_max_attendance
+from secretariat.features.events.demo.current_year import (
+    DemoAttendee,
+    build_series_event,
+    estimate_max_attendance,
+    generate_demo_events,
+    record_last_training_attendance,
+)
 from secretariat.features.events.rules import EventKind, EventState, RegistrationState
 from secretariat.features.members.commands import NewMemberData
 
@@ -124,3 +131,28 @@ def _generate_registrations(
             registered_at=registered,
             arrived_at=begins if is_present else None,
         )
+
+
+def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
+    """Save the events of this year and the past ones with their registrations, and return them by id."""
+    profile, today = demo.profile, demo.today
+    guests = [
+        DemoAttendee(person.person_id, person.organisation_id, person.name, person.organisation, "")
+        for person in demo.people
+        if person.organisation_id is not None
+    ]
+    by_id = {guest.person_id: guest for guest in guests}
+    commission = [by_id[person.person_id] for person in demo.commission]
+    former_names = {member.name for member in demo.members if member.left_on}  # former members attended no event
+    guests = [guest for guest in guests if guest.organisation_name not in former_names or guest is guests[-1]]
+    # Once the year's programme is over, the full demo must have held all the events that its profile announces.
+    has_one_today = not (demo.is_full and is_year_end_break(today))
+    events = generate_demo_events(demo.random, profile, today, guests, profile.city, has_one_today=has_one_today)
+    events = [
+        *apply_attendance_habits(events, guests),
+        *generate_past_events(profile, today, profile.city, guests, demo.members),
+    ]
+    events = [restrict_to_commission(event, commission) for event in events]
+    saved = dict(zip(demo.app.events.add_events_in_bulk(events), events, strict=True))
+    record_last_training_attendance(demo.app, today)
+    return saved

@@ -12,6 +12,7 @@ from typing import Any
 
 from secretariat.core.date_parsing_and_holidays import next_working_day
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.demo.event_and_assembly_dates import (
     compute_next_assembly_date,
     compute_past_assembly_date,
@@ -31,41 +32,31 @@ from secretariat.features.meetings.demo.simulation import (
     simulate_board_meeting,
     simulate_older_assembly,
 )
-from secretariat.features.reports.queries.draft_and_frozen_reports import load_report_versions
-from secretariat.features.volunteering.demo import record_attendance_hours
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
 _BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
 
 
-def create_demo_meetings(
-    services: Any,
-    random: Random,
-    profile: DemoProfile,
-    address: Mapping[str, Any],
-    today: date,
-    board: DemoBoard,
-    *,
-    active_count: int,
-    is_full_demo: bool,
-) -> None:
-    """Create the past meetings with their minutes, then the upcoming ones.
-
-    Older meetings are created only if ``is_full_demo``.
-    """
+def create_older_meetings(demo: DemoContext) -> None:
+    """Create the mandates and, in a full demonstration, the meetings held before the last assembly."""
+    services, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
     report_year = compute_report_year(today)
-    held_on, coming_on = compute_past_assembly_date(profile, today, report_year), compute_next_assembly_date(today)
-    create_demo_mandates(services, board, held_on, coming_on)
-    latest = compute_board_dates(profile, today)
-    earlier = _list_quarterly_dates(profile, report_year - 1, latest[0]) if is_full_demo else []
-    if is_full_demo:
+    held_on = compute_past_assembly_date(profile, today, report_year)
+    create_demo_mandates(services, board, held_on, compute_next_assembly_date(today))
+    if demo.is_full:
         day = compute_past_assembly_date(profile, today, report_year - 1)
         former = replace(_build_assembly(board, address, day, "", 1), with_typical_agenda=False)
-        simulate_older_assembly(_create_meeting(services, former), random, board)
-    _record_boards(services, random, board, address, [day for day in earlier if day < held_on])
-    record_attendance_hours(services, range(today.year - 2, report_year))  # before the assembly freezes their year
+        simulate_older_assembly(_create_meeting(services, former), demo.random, board)
+    _record_boards(services, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
+
+
+def create_latest_meetings(demo: DemoContext) -> None:
+    """Create the last assembly and the board meetings since then, with their minutes, then the upcoming meetings."""
+    services, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    random, coming_on = demo.random, compute_next_assembly_date(today)
+    held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
     president = board.people[0].name
-    rank = 1 if active_count <= _MAX_MEMBERS_FOR_QUORUM else 2
+    rank = 1 if demo.member_count <= _MAX_MEMBERS_FOR_QUORUM else 2
     past = _create_meeting(services, _build_assembly(board, address, held_on, president, rank))
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
         services.meetings.save_document(
@@ -77,12 +68,9 @@ def create_demo_meetings(
             )
         )
     simulate_assembly(past, random, board, held_on - timedelta(days=22))
-    with services.store.write("") as unit:  # backdate the report's freeze to the evening of the vote
-        for version in load_report_versions(unit.session, held_on.year - 1):
-            version.frozen_at = past.time_at(19, 0)
     appoint_bureau_and_co_opt(services, board, today, held_on)
-    _record_boards(services, random, board, address, [day for day in earlier if day > held_on])
-    _hold_boards(services, random, board, address, latest, past.meeting_id)
+    _record_boards(services, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])
+    _hold_boards(services, random, board, address, compute_board_dates(profile, today), past.meeting_id)
     coming = services.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
     # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
     formalities = services.meetings.detail(coming).agenda[-2]
@@ -125,7 +113,17 @@ def _find_board_date(profile: DemoProfile, near: date) -> date:
     return next_working_day(find_next_thursday(near) - timedelta(days=2), profile.territory.value)
 
 
-def _list_quarterly_dates(profile: DemoProfile, since: int, before: date) -> list[date]:
+def _build_address(demo: DemoContext) -> dict[str, Any]:
+    street = f"2, {demo.profile.localize('allée des Tilleuls')}"
+    return {"street": street, "postcode": demo.profile.postcode, "city": demo.profile.city}
+
+
+def _list_quarterly_dates(demo: DemoContext) -> list[date]:
+    """List the dates of the older board meetings, which only a full demonstration has."""
+    if not demo.is_full:
+        return []
+    profile, since = demo.profile, compute_report_year(demo.today) - 1
+    before = compute_board_dates(profile, demo.today)[0]
     months = (date(year, month, 6) for year in range(since, before.year + 1) for month in (2, 4, 9, 12))
     return [_find_board_date(profile, day) for day in months if day < before - timedelta(days=21)]
 
