@@ -263,14 +263,6 @@ class AttendanceSheetRoute(MeetingsRoute):
     """Print the attendance sheet of the displayed meeting."""
 
 
-class OnlineVotingRoute(MeetingsRoute):
-    """Open online voting for the displayed meeting, or else for the next assembly."""
-
-
-class RelatedVotersRoute(MeetingsRoute):
-    """Show the relations between the voters of the displayed assembly, or else of the next one."""
-
-
 class CertifiedExtractRoute(MeetingsRoute):
     """Prepare an extract of the displayed meeting's minutes."""
 

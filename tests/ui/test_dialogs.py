@@ -26,6 +26,7 @@ from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDi
 from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
+from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.grants.ui.attachments import GrantFilesDialog
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
@@ -216,7 +217,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
     AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),
     BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("category_id")),
-    RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.show_voter_relations()),
+    RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
     FormDialog: on_members(lambda acts, _rows: acts.change_state()),
     MemberConflictDialog: conflict,
     GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
@@ -234,7 +235,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
     ElectionSetupDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),
-    EvotingDialog: on_meeting(lambda page, _detail: page.record_actions.open_evoting()),
+    EvotingDialog: on_meeting(lambda page, _detail: page.context.go_to(OnlineVotingRoute())),
     SecondMeetingDialog: on_meeting(second_call),
     ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
     SignDialog: on_meeting(lambda page, detail: SignDialog(page.context, page, detail, ("Léa",), (), print).open()),

@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.evoting.ui.dialog_launcher import open_evoting_dialog
+from secretariat.features.evoting.ui.export_import_dialog import open_evoting_dialog
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.members.commands import SaveCollege

@@ -10,3 +10,5 @@ FEATURE = Feature(
     title=N_("Online voting"),
     summary=N_("Give the list of voters to a voting site, then import the results."),
 )
+
+VOTE_FILE_EXTENSIONS = (".csv", ".tsv", ".txt", ".json", ".xlsx", ".xls", ".ods")

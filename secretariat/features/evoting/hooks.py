@@ -2,10 +2,19 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from secretariat.features.evoting import FEATURE
+from secretariat.core.i18n import N_
+from secretariat.core.routes import MeetingStep
+from secretariat.features.evoting import FEATURE, VOTE_FILE_EXTENSIONS
+from secretariat.features.evoting.routes import OnlineVotingRoute
+from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+
+if TYPE_CHECKING:
+    from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
+    from secretariat.features.meetings.rows import MeetingDetail
+    from secretariat.ui.page_base import Page
 
 
 def _add_commands(commands: Any) -> None:
@@ -15,3 +24,37 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("votes",), _add_commands))
+
+
+def _accepts_online_votes(meeting: MeetingDetail) -> bool:
+    from secretariat.features.meetings.rules import MeetingState
+    from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
+
+    is_held = meeting.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+    return is_held and bool(get_allowed_advance_channels(meeting.statutes))
+
+
+def _open_dialog(page: Page, request: MeetingToolRequest) -> EvotingDialog:
+    from secretariat.features.evoting.ui.export_import_dialog import open_evoting_dialog
+
+    return open_evoting_dialog(
+        page,
+        page.context,
+        request.meeting_id,
+        request.files,
+        current_poll_key=request.poll_key,
+        prepares=request.is_ahead and not request.files,
+    )
+
+
+MEETING_TOOLS.add(
+    FEATURE,
+    MeetingTool(
+        title=N_("Online vote…"),
+        step=MeetingStep.VOTE,
+        route=OnlineVotingRoute,
+        applies_to=_accepts_online_votes,
+        open=_open_dialog,
+        file_extensions=VOTE_FILE_EXTENSIONS,
+    ),
+)

@@ -5,12 +5,19 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import MeetingStep
+from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.features.related_members import FEATURE
+from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.demo.context import DemoContext
+    from secretariat.features.meetings.rows import MeetingDetail
+    from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -25,3 +32,30 @@ def _link_demo_subsidiaries(demo: DemoContext) -> None:
     from secretariat.features.related_members.demo import link_demo_subsidiaries
 
     link_demo_subsidiaries(demo.app, demo.profile, {person.organisation_id for person in demo.board.people})
+
+
+def _is_assembly(meeting: MeetingDetail) -> bool:
+    from secretariat.features.association.rules import ASSEMBLIES
+
+    return meeting.kind in ASSEMBLIES
+
+
+def _open_dialog(page: Page, request: MeetingToolRequest) -> RelatedVotersDialog:
+    from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+
+    dialog = RelatedVotersDialog(page, request.meeting_id)
+    dialog.open()
+    return dialog
+
+
+MEETING_TOOLS.add(
+    FEATURE,
+    MeetingTool(
+        title=N_("Ties between voters"),
+        step=MeetingStep.ROLL,
+        route=RelatedVotersRoute,
+        applies_to=_is_assembly,
+        open=_open_dialog,
+    ),
+    order=10,
+)

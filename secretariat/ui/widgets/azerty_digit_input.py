@@ -5,8 +5,9 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QGuiApplication, QIntValidator, QKeyEvent
 
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT
 from secretariat.ui.widgets.count_and_money_fields import SelectOnFocusEdit
+
+MAX_VOTE_COUNT = 9_999_999
 
 FRENCH_TOP_ROW = "&é\"'(-è_çà"
 """The characters of the keys 1 to 9 and 0 without Shift on a French keyboard."""

@@ -1,4 +1,4 @@
-"""Accept vote files dragged onto a meeting page or the e-voting dialog."""
+"""Accept files dragged onto a widget."""
 
 from __future__ import annotations
 
@@ -9,18 +9,16 @@ from PySide6.QtCore import QEvent, QObject
 from PySide6.QtGui import QDropEvent
 from PySide6.QtWidgets import QWidget
 
-VOTE_FILE_EXTENSIONS = (".csv", ".tsv", ".txt", ".json", ".xlsx", ".xls", ".ods")
 
-
-class VoteFileDropFilter(QObject):
-    """Pass vote files dropped on a widget to ``on_drop``, while ``is_wanted`` returns true."""
+class FileDropFilter(QObject):
+    """Pass files with these extensions that are dropped on a widget to ``on_drop``, while ``is_wanted`` returns true."""
 
     def __init__(
         self,
         widget: QWidget,
         on_drop: Callable[[Sequence[Path]], object],
-        is_wanted: Callable[[], bool] = lambda: True,
-        extensions: Sequence[str] = VOTE_FILE_EXTENSIONS,
+        is_wanted: Callable[[], bool],
+        extensions: Sequence[str],
     ) -> None:
         super().__init__(widget)
         self._on_drop, self._is_wanted, self._extensions = on_drop, is_wanted, tuple(extensions)
@@ -28,7 +26,7 @@ class VoteFileDropFilter(QObject):
         widget.installEventFilter(self)
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
-        """Accept dragged files that all have a vote file extension, and pass them on when dropped."""
+        """Accept dragged files that all have an accepted extension, and pass them on when dropped."""
         if not isinstance(event, QDropEvent):
             return False
         paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]

@@ -32,7 +32,6 @@ from secretariat.core.routes import (
     NewCampaignRoute,
     NewsletterRoute,
     PersonalDataRoute,
-    RelatedVotersRoute,
 )
 from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
@@ -104,6 +103,7 @@ from secretariat.features.objectives.ui.objective_and_action_forms import edit_a
 from secretariat.features.press.ui.edit_forms import build_coverage_form, build_press_contact_form, open_release_dialog
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
 from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
+from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_note_dialog, open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor

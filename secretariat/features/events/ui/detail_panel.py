@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
+from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 
 WIDTH = 392
@@ -69,7 +69,7 @@ class EventPanel(SidePanel):
         self.check_in.field.textEdited.connect(lambda _text: self._set_expanded(False))
         self.body.add(divider_line(), (self.check_in, 1))
         for target in (self, self.check_in.field):
-            VoteFileDropFilter(
+            FileDropFilter(
                 target,
                 lambda paths: self.check_in.open_import(paths[0]),
                 lambda: self.check_in.can_import,

@@ -16,6 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import LiveMeetingRoute
+from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.ui import vote_import_text as evoting_text
 from secretariat.features.evoting.ui.import_banner import format_earlier_import
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
@@ -58,7 +59,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.file_drop_filter import VOTE_FILE_EXTENSIONS, VoteFileDropFilter
+from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
@@ -115,7 +116,7 @@ class EvotingDialog(ModalDialog):
         self.import_view.file_requested.connect(self.choose_file)
         self.import_view.cards_requested.connect(self._show_cards)
         self.import_view.ready.connect(self.main.setFocus)
-        VoteFileDropFilter(self, self.read_files, lambda: not self._app.store.is_read_only, extensions=("",))
+        FileDropFilter(self, self.read_files, lambda: not self._app.store.is_read_only, extensions=("",))
         self._live = LiveQuery(self, context)
         self._refresh()
         act(
@@ -387,3 +388,19 @@ class EvotingDialog(ModalDialog):
         """Refresh the dialog for the new size."""
         super().resizeEvent(event)
         self._refresh()
+
+
+def open_evoting_dialog(
+    parent: QWidget,
+    context: UiContext,
+    meeting_id: int,
+    files: Sequence[Path] = (),
+    *,
+    current_poll_key: str = "",
+    prepares: bool = False,
+) -> EvotingDialog:
+    """Open a meeting's e-voting dialog and read any given files; ``prepares`` starts on the export tab."""
+    dialog = EvotingDialog(parent, context, meeting_id, current_poll_key=current_poll_key, prepares=prepares)
+    dialog.open()
+    dialog.read_files(files)
+    return dialog

@@ -18,17 +18,20 @@ from secretariat.core.routes import MeetingStep, SendConvocationRoute, YearRepor
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
-from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.evoting.ui.dialog_launcher import open_evoting_dialog
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
 from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
+from secretariat.features.meetings.ui.shared.hookspecs import (
+    MEETING_TOOLS,
+    MeetingTool,
+    MeetingToolRequest,
+    find_meeting_tool,
+)
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
-from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.pdf.atomic_file_output import build_pdf_write_error
 from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file
@@ -127,7 +130,7 @@ class MeetingActions:
         page.view.documents.open_requested.connect(self.files.open_document)
         page.view.documents.remove_requested.connect(self.files.remove_document)
         page.view.documents.dropped.connect(self.files.attach_new)
-        page.view.quorum.relations_requested.connect(self.show_voter_relations)
+        page.view.quorum.tool_requested.connect(lambda: self.open_step_tool(MeetingStep.ROLL))
         page.view.agenda.items.resolution_requested.connect(self.edit_resolution)
         page.view.agenda.items.election_requested.connect(self.edit_election)
         page.view.agenda.items.part_requested.connect(self.set_part)
@@ -210,20 +213,37 @@ class MeetingActions:
     def _open_from_menu(self, document: DocumentRow, _checked: bool = False) -> None:
         self.files.open_document(document)
 
+    # Tools of optional features
+
+    def find_tool(self, step: MeetingStep) -> MeetingTool | None:
+        """Return the tool that an optional feature offers for a step of the meeting shown, or None."""
+        return find_meeting_tool(self._context.features, step, self._detail) if self._detail is not None else None
+
+    def open_step_tool(self, step: MeetingStep) -> None:
+        """Open the tool for a step of the meeting shown, if there is one."""
+        if (tool := self.find_tool(step)) is not None:
+            self.open_tool(tool)
+
+    def open_tool(self, tool: MeetingTool, files: Sequence[Path] = ()) -> None:
+        """Open a tool for the meeting shown."""
+        if (detail := self._detail) is not None:
+            is_ahead = detail.held_on > detail.today
+            tool.open(self._page, MeetingToolRequest(meeting_id=detail.id, is_ahead=is_ahead, files=files))
+
+    def open_tool_for_nearest_meeting(self, tool: MeetingTool) -> None:
+        """Open a tool for the meeting shown if it applies to it, or else for the next assembly."""
+        if self._detail is not None and tool.applies_to(self._detail):
+            self.open_tool(tool)
+            return
+        meetings = self._app.meetings
+        act(
+            self._context,
+            lambda _progress: meetings.find(self._app.next_assembly_reference()),
+            on_done=lambda meeting_id: tool.open(self._page, MeetingToolRequest(meeting_id=meeting_id, is_ahead=True)),
+            owner=self._page,
+        )
+
     # The meeting as a whole
-
-    def show_voter_relations(self) -> None:
-        """Open the confidential report on related voters for the assembly shown, or else for the next assembly."""
-        from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
-
-        if (detail := self._detail) is not None and detail.kind in ASSEMBLIES:
-            RelatedVotersDialog(self._page, detail.id).open()
-        else:
-            self._call_with_next_assembly(lambda meeting_id: RelatedVotersDialog(self._page, meeting_id).open())
-
-    def _call_with_next_assembly(self, call: Callable[[int], object]) -> None:
-        app = self._app
-        act(self._context, lambda _p: app.meetings.find(app.next_assembly_reference()), owner=self._page, on_done=call)
 
     def build_menu(self) -> QMenu:
         """Build the menu of all actions available for the meeting shown."""
@@ -235,12 +255,11 @@ class MeetingActions:
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
         menu.addAction(_("Edit the meeting"), page.edit_record).setEnabled(not is_over)
         menu.addAction(_("Electoral roll"), lambda: page.go_to_step(MeetingStep.ROLL))
-        if detail.kind in ASSEMBLIES:
-            menu.addAction(_("Ties between voters"), self.show_voter_relations)
         menu.addAction(_("Register of convocations"), lambda: page.go_to_step(MeetingStep.REGISTER))
         menu.addAction(_("Attendance"), lambda: page.go_to_step(MeetingStep.ATTEND))
-        if self.accepts_evoting():
-            menu.addAction(_("Online vote…"), lambda: self.open_evoting())
+        for tool in MEETING_TOOLS.enabled(self._context.features):
+            if tool.applies_to(detail):
+                menu.addAction(_(tool.title), partial(self.open_tool, tool))
         menu.addAction(_("Minutes"), lambda: page.go_to_step(MeetingStep.MINUTES))
         menu.addAction(_("Decisions of the meeting"), lambda: page.go_to_step(MeetingStep.DECISIONS))
         menu.addAction(_("Follow up a decision…"), lambda: page.go_to_step(MeetingStep.FOLLOW))
@@ -267,31 +286,6 @@ class MeetingActions:
         if second is not None and second.meeting_id is None:
             menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
-
-    def accepts_evoting(self) -> bool:
-        """Return whether online votes can be imported from a file for the meeting shown."""
-        detail = self._detail
-        is_held = detail is not None and detail.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        return detail is not None and is_held and bool(get_allowed_advance_channels(detail.statutes))
-
-    def open_nearest_evoting(self) -> None:
-        """Open the e-voting dialog for the meeting shown if it accepts online votes, else for the next assembly."""
-        if self.accepts_evoting():
-            self.open_evoting()
-        else:
-            self._call_with_next_assembly(
-                lambda meeting_id: open_evoting_dialog(self._page, self._context, meeting_id, prepares=True)
-            )
-
-    def open_evoting(self, files: Sequence[Path] = ()) -> None:
-        """Open the e-voting dialog for the meeting shown.
-
-        It starts on the voter export before the meeting date, and on the vote import from then on or if ``files`` are
-        given.
-        """
-        if (detail := self._detail) is not None:
-            prepares = not files and detail.held_on > detail.today
-            open_evoting_dialog(self._page, self._page.context, detail.id, files, prepares=prepares)
 
     def open_menu(self, anchor: QWidget) -> None:
         """Open the menu of meeting actions below ``anchor``."""

@@ -22,8 +22,6 @@ from secretariat.core.routes import (
     MeetingStep,
     MinuteBookRoute,
     NewMeetingRoute,
-    OnlineVotingRoute,
-    RelatedVotersRoute,
     Route,
     StatutesRoute,
 )
@@ -41,6 +39,7 @@ from secretariat.features.meetings.ui.minute_book import MinuteBookView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
 from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
 from secretariat.features.meetings.ui.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
+from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
@@ -48,7 +47,7 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
-from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
+from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -128,6 +127,9 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
 
     def go_to(self, route: Route) -> None:
         """Open the meeting, register or action that the route names."""
+        for tool in MEETING_TOOLS.enabled(self.context.features):
+            if isinstance(route, tool.route):
+                self._call_when_loaded(partial(self.record_actions.open_tool_for_nearest_meeting, tool))
         match route:
             case MeetingRoute(meeting_id, step, decision_id, quoted):
                 if quoted is not None:
@@ -139,10 +141,6 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
                 self.new_record()
             case AttendanceSheetRoute():
                 self._call_when_loaded(self.record_actions.print_attendance)
-            case OnlineVotingRoute():
-                self._call_when_loaded(self.record_actions.open_nearest_evoting)
-            case RelatedVotersRoute():
-                self._call_when_loaded(self.record_actions.show_voter_relations)
             case CertifiedExtractRoute():
                 self._call_when_loaded(self._ask_extract)
             case DecisionsRoute(only_late):
@@ -260,6 +258,8 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         if overview.detail.id != self._requested_id:
             return
         self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
+        roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
+        self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
         if self.right.currentIndex() == 0:
             self.right.setCurrentWidget(self.view)
         current = self.right.currentWidget()
@@ -296,8 +296,8 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             self.right.setCurrentWidget(self.proxies)
         elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_held_today(detail)):
             self.context.go_to(LiveMeetingRoute(detail.id))
-        elif step is MeetingStep.VOTE and self.record_actions.accepts_evoting():
-            self.record_actions.open_evoting()
+        elif step is MeetingStep.VOTE and (tool := self.record_actions.find_tool(step)) is not None:
+            self.record_actions.open_tool(tool)
         elif step is MeetingStep.ATTEND:
             self.attendance.open_meeting(detail)
             self.right.setCurrentWidget(self.attendance)
@@ -383,7 +383,9 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.list.route_requested.connect(page.context.go_to)
     page.list.menu_requested.connect(page.open_menu_at)
     view = page.view
-    VoteFileDropFilter(page, page.record_actions.open_evoting, page.is_on_meeting)
+    for tool in MEETING_TOOLS.enabled(page.context.features):
+        if tool.file_extensions:
+            FileDropFilter(page, partial(page.record_actions.open_tool, tool), page.is_on_meeting, tool.file_extensions)
     view.main_requested.connect(page.go_to_step)
     view.step_requested.connect(page.go_to_step)
     view.documents_requested.connect(page.record_actions.open_documents_menu)

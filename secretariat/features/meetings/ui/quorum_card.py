@@ -1,4 +1,4 @@
-"""Show the quorum card of a meeting, with links to its roll and to the relations between its voters."""
+"""Show the quorum card of a meeting, with a link to its roll."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.text import (
@@ -25,7 +24,7 @@ class MeetingQuorumCard(CardPanel):
     """Show the required quorum and the attendance recorded so far."""
 
     roll_requested = Signal()
-    relations_requested = Signal()
+    tool_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
@@ -38,7 +37,7 @@ class MeetingQuorumCard(CardPanel):
         self.steps = label("", "small", wrap=True)
         self.steps.hide()
         self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_requested.emit)
-        self.relations_button = button(_("Ties between voters"), "link", compact=True, on=self.relations_requested.emit)
+        self.tool_link = button("", "link", compact=True, on=self.tool_requested.emit)
         self.compute = button(_("Show the computation"), "link", compact=True, on=self.toggle_computation)
         self.add(
             self.heading,
@@ -47,7 +46,7 @@ class MeetingQuorumCard(CardPanel):
             self.sentence,
             self.steps,
             row(self.roll, None, self.compute),
-            row(self.relations_button, None),
+            row(self.tool_link, None),
         )
 
     def toggle_computation(self) -> None:
@@ -55,9 +54,13 @@ class MeetingQuorumCard(CardPanel):
         self.steps.setVisible(self.steps.isHidden())
         self.compute.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
 
+    def show_tool_link(self, title: str) -> None:
+        """Show the link to the tool that an optional feature offers for the roll; an empty title hides it."""
+        self.tool_link.setText(title)
+        self.tool_link.setVisible(bool(title))
+
     def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
         """Show the quorum of a roll against the recorded attendance."""
-        self.relations_button.setVisible(detail.kind in ASSEMBLIES)
         quorum = roll.quorum
         parts = [
             BarPart(value=detail.presences[AttendanceStatus.PRESENT], token="info_fill", text=_("in the room")),

@@ -49,7 +49,6 @@ from secretariat.core.routes import (
     NewTaskRoute,
     NextSeasonRoute,
     ObjectivesRoute,
-    OnlineVotingRoute,
     PaymentsRoute,
     PeopleToEraseRoute,
     PressRoute,
@@ -57,7 +56,6 @@ from secretariat.core.routes import (
     PrintLabelsRoute,
     PrintObjectivesRoute,
     ProjectsRoute,
-    RelatedVotersRoute,
     RequestProjectNewsRoute,
     Route,
     SendRemindersRoute,
@@ -65,6 +63,8 @@ from secretariat.core.routes import (
     YearPortraitRoute,
     YearReportRoute,
 )
+from secretariat.features.evoting.routes import OnlineVotingRoute
+from secretariat.features.related_members.routes import RelatedVotersRoute
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,6 +23,7 @@ from secretariat.features.meetings.ui.meeting_list import MeetingDelegate
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.commands import AddMember, ChangeState
 from secretariat.features.members.rules import State
+from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.ui.context import UiContext
 from tests.helpers.services.meetings_sample import (
     COMPANIES,
@@ -461,7 +462,7 @@ def test_a_document_that_is_expected_is_shown_so(
 
 
 def test_no_dialog_stays_after_escape(page: MeetingsPage, settle: Settle) -> None:
-    page.record_actions.show_voter_relations()
+    page.go_to(RelatedVotersRoute())
     settle()
     (dialog,) = page.window().findChildren(QDialog)
     assert dialog.isVisible()

@@ -80,7 +80,7 @@ def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     page = page_at(opened, MeetingRoute(assembly(get_app(opened))))
-    page.view.quorum.relations_button.click()
+    page.view.quorum.tool_link.click()
     settle(opened)
     (dialog,) = opened.findChildren(RelatedVotersDialog)
     assert any("Même groupe déclaré" in widget.text() for widget in dialog.findChildren(QLabel))

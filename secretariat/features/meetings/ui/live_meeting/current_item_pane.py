@@ -163,6 +163,7 @@ class CurrentItemPane(QStackedWidget):
                 following=following,
                 is_paused=live.is_paused,
                 statutes=live.detail.statutes,
+                allows_import=live.can_import_votes,
                 slate=point.slate if point is not None else None,
             )
             self._update_prompts(data.vote.resolution)

@@ -45,7 +45,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     keeps_seat,
     needs_absolute_majority,
 )
-from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import (
     ELECTION_KIND_LABELS,
     ElectionKind,
@@ -199,9 +198,7 @@ class ElectionView(QWidget):
             not election.is_closed and all(round_row.figures is None for round_row in election.round_rows)
         )
         self.ballot.setVisible(not election.is_closed and bool(election.active_candidates))
-        self.import_button.setVisible(
-            not election.is_closed and bool(get_allowed_advance_channels(live.detail.statutes))
-        )
+        self.import_button.setVisible(not election.is_closed and live.can_import_votes)
         is_prepared = not election.round_rows and not election.is_closed
         self.candidates_button.setVisible(is_prepared and has_item)
         self.slate_button.setVisible(

@@ -24,6 +24,7 @@ class LiveMeetingState:
             self._last[row.party_id] = row
         self._newest = max((row.at for row in detail.movements), default=detail.now)
         self.snapshot: PresenceSnapshot = detail.snapshot(max(detail.now, self._newest))
+        self.can_import_votes = False
         self.part_quorum: QuorumCount | None = None
         self.advance_polls: dict[int, set[str]] = {}  # party id → keys of the polls voted in advance
 

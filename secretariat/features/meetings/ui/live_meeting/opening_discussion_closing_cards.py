@@ -20,7 +20,6 @@ from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import 
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
-from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -155,7 +154,7 @@ class OpeningCard(CardPanel):
             if is_open
             else _("People are checked in at the left. Votes are taken once the sitting is open.")
         )
-        self.advance.setVisible(not is_open and bool(get_allowed_advance_channels(live.detail.statutes)))
+        self.advance.setVisible(not is_open and live.can_import_votes)
         self.open.setVisible(not is_open)
         self.failed.setVisible(not is_open and not quorum.is_reached)
         self.open.setEnabled(quorum.is_reached)

@@ -6,7 +6,7 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core.routes import LiveMeetingRoute, MeetingRoute, Route
+from secretariat.core.routes import LiveMeetingRoute, MeetingRoute, MeetingStep, Route
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
@@ -26,7 +26,9 @@ from secretariat.features.meetings.ui.live_meeting.projector_window import Proje
 from secretariat.features.meetings.ui.live_meeting.quorum_and_checkin_pane import MeetingCheckInPanel, PresenceColumn
 from secretariat.features.meetings.ui.live_meeting.signal_wiring import connect_page_signals
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
+from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector
 from secretariat.ui.barcode_scanner import ScanHandler
@@ -54,6 +56,8 @@ class LiveMeetingPage(Page, ScanHandler):
         self.context = context
         self.app = context.opened
         self.meeting_id = 0
+        tools = MEETING_TOOLS.enabled(context.features)
+        self.vote_tool = next((tool for tool in tools if tool.step is MeetingStep.VOTE), None)
         self.live: LiveMeetingState | None = None
         self.finder = VoterSearchIndex(())
         self.points: tuple[AgendaPoint, ...] = ()
@@ -195,6 +199,8 @@ class LiveMeetingPage(Page, ScanHandler):
             self.finder = VoterSearchIndex(data.detail.electors)
         self.finder.codes = data.detail.codes
         self.live = LiveMeetingState(data.detail)
+        allows_advance = bool(get_allowed_advance_channels(data.detail.statutes))
+        self.live.can_import_votes = allows_advance and self.vote_tool is not None
         self.header.set_association(data.association)
         self.points = build_agenda_points(data.detail.meeting.agenda, data.resolutions, data.elections)
         self.current = data.current

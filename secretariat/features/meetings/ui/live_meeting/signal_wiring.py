@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
-from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
+from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
@@ -48,7 +48,8 @@ def connect_page_signals(page: LiveMeetingPage) -> None:
     page.recusal.submitted.connect(actions.recuse)
     page.recusal.removal_requested.connect(actions.unrecuse)
     page.recusal.closed.connect(page.take_focus)
-    VoteFileDropFilter(page, actions.import_online_votes)
+    if page.vote_tool is not None:
+        FileDropFilter(page, actions.import_online_votes, lambda: True, page.vote_tool.file_extensions)
     page.centre.doubt.settled.connect(actions.settle_doubt)
     page.centre.secrecy.submitted.connect(actions.request_secret_ballot)
     page.centre.secrecy.closed.connect(page.take_focus)

@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import _
-from secretariat.features.evoting.ui.dialog_launcher import open_evoting_dialog
 from secretariat.features.meetings.ui.live_meeting.amendment_and_tie_dialogs import ask_amendment, ask_birth_dates
 from secretariat.features.meetings.ui.live_meeting.election_status_text import format_vacant_seats
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
+from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteProcedure
@@ -146,10 +146,10 @@ class LiveVoteActions:
         """Open the dialog that imports online votes; unlabelled columns apply to the current vote."""
         page, point = self._page, self._page.current_point()
         current_poll = point.poll if point is not None and page.live is not None and page.live.is_open else ""
-        page.flush_counts()
-        open_evoting_dialog(
-            page, self._context, page.meeting_id, files, current_poll_key=current_poll
-        ).finished.connect(page.take_focus)
+        if page.vote_tool is not None:
+            page.flush_counts()
+            request = MeetingToolRequest(meeting_id=page.meeting_id, files=files, poll_key=current_poll)
+            page.vote_tool.open(page, request).finished.connect(page.take_focus)
 
     def settle_doubt(self, doubt: AdvanceVoteIssue, are_counted: bool) -> None:
         """Record the chair's decision to count or discard doubtful advance votes."""

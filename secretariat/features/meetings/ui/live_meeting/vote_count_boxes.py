@@ -9,11 +9,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.text import join_clauses
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
-    MAX_VOTE_COUNT,
-    VoteCountEntryModel,
-    VoteResultPreview,
-)
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel, VoteResultPreview
 from secretariat.features.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
@@ -24,7 +20,7 @@ from secretariat.features.meetings.voting.text.multi_option_vote_results import 
 )
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
-from secretariat.ui.widgets.azerty_digit_input import get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     clear_layout,

@@ -25,10 +25,10 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import (
     find_missing_grades,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
+from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT
 
 CountGroup = tuple[str, VoteChannel]
 UNGROUPED: CountGroup = ("", VoteChannel.ALL)
-MAX_VOTE_COUNT = 9_999_999
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -36,7 +36,6 @@ from secretariat.features.meetings.ui.live_meeting.vote_counts_by_college_editor
 from secretariat.features.meetings.ui.live_meeting.vote_status_text import describe_vote_state
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.features.meetings.voting.rows import ElectionRow, VoteDetail
-from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import (
     CHOICE_LABELS,
     BallotChoice,
@@ -171,6 +170,7 @@ class VoteView(QWidget):
         following: str,
         is_paused: bool,
         statutes: Statutes,
+        allows_import: bool,
         slate: ElectionRow | None = None,
     ) -> None:
         """Show a freshly loaded vote, preserving unsaved counts; ``slate`` is the election that it decides."""
@@ -199,7 +199,7 @@ class VoteView(QWidget):
         self.slate = slate
         self.slate_card.show_list(slate, is_compact=self._is_compact)
         self.versions.show_versions(detail.resolution, may_change=detail.resolution.state in _NOT_DONE)
-        self.card.show_resolution(detail, count, slate, allows_import=bool(get_allowed_advance_channels(statutes)))
+        self.card.show_resolution(detail, count, slate, allows_import=allows_import)
         self.voters.show_detail(detail)
         first = self._current_choice = self._current_choice if is_same else list_counted_choices(stage)[0]
         self._refresh()
