@@ -151,7 +151,6 @@ class Application:
     press: PressService = lazy_service("features.press.service:PressService")
     press_documents: PressDocumentsService = lazy_service(
         "features.press.service.release_documents:PressDocumentsService",
-        figures="features.press.release_figures:load_press_release_figures",
     )
     grants: GrantsService = lazy_service(
         "features.grants.service:GrantsService",

@@ -62,7 +62,7 @@ import secretariat.features.members.ui.custom_field_settings
 import secretariat.features.newsletter.ui.block_editor
 import secretariat.features.newsletter.ui.tenders_block
 import secretariat.features.objectives.ui.objective_and_action_forms
-import secretariat.features.press.ui.edit_forms
+import secretariat.features.press.ui.page
 import secretariat.features.privacy.ui.gdpr_request_dialog
 import secretariat.features.privacy.ui.retention_periods
 import secretariat.features.projects.ui.workflow_step_forms
@@ -405,7 +405,7 @@ def edit_signature(window: MainWindow) -> int:
 
 def edit_press_contact(window: MainWindow) -> int:
     page = open_press_page(window, "contacts")
-    page.edit_contact(contact := page.current_pane.list.model.rows[0])
+    page.contacts.edit(contact := page.contacts.rows[0])
     return int(contact.id)
 
 
@@ -419,7 +419,7 @@ EDITORS = (
         opener=edit_signature,
     ),
     Edited(
-        form_source=secretariat.features.press.ui.edit_forms,
+        form_source=secretariat.features.press.ui.page,
         tab="mail",
         kind=PressContact,
         typed="subjects",

@@ -43,6 +43,7 @@ from secretariat.features.meetings.ui.statutes.advanced_rule_settings import Sta
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_steps import FileLocationStep, IdentityStep, YearStep
 from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
@@ -282,7 +283,8 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(
 
 
 def test_every_form_is_walked() -> None:
-    builders = {call.caller for call in find_calls(FormWidget, UI)} | find_subclasses(FormWidget, UI)
+    builders = {call.caller for kind in (FormWidget, RecordForm) for call in find_calls(kind, UI)}
+    builders |= find_subclasses(FormWidget, UI) - {RecordForm}
     assert (
         builders
         == {form_source for openers in ALL_OPENERS.values() for form_source, _opener in openers} | ELSEWHERE.keys()

@@ -59,11 +59,6 @@ class ReleaseRow:
     sent_on: date | None = None
     coverage: int = 0
 
-    @property
-    def name(self) -> str:
-        """Return the title, by which lists look the release up."""
-        return self.title
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CoverageRow:
@@ -80,11 +75,6 @@ class CoverageRow:
     author: str
     note: str
     dispatch: str
-
-    @property
-    def name(self) -> str:
-        """Return the medium, by which lists look the article up."""
-        return self.medium
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from operator import attrgetter
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
@@ -52,6 +53,7 @@ class FilteredListCard(CardPanel):
         super().__init__(margins=(1,), spacing=0, parent=parent)
         self._filters: Mapping[str, Filter] = {key: predicate for key, _title, predicate in filters}
         self._empty_text = nothing
+        self.get_name: Callable[[Any], str] = attrgetter("name")  # suggested when a search finds nothing
         self._filter_keys: dict[int, tuple[str, ...]] = {}  # keys of the matching filters, by row id
         self._total_counts = Counter[str]()
         self._count_timer = make_debounce_timer(self, _DEBOUNCE_MS, self._update_counts)
@@ -178,7 +180,5 @@ class FilteredListCard(CardPanel):
         title = _("Nothing matches “{text}”", text=text) if text else self._empty_text
         state = self._get_filter_label()
         self.empty.set_texts(title, _("A filter is in force: {name}.", name=state) if state else "")
-        self.empty.suggest_similar_names(
-            text, (record.name for record in self.model.filtered_rows()), self.search.setText
-        )
+        self.empty.suggest_similar_names(text, map(self.get_name, self.model.filtered_rows()), self.search.setText)
         self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else [])

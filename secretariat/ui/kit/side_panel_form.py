@@ -56,7 +56,9 @@ class SideForm(SidePanel):
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
         entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
-        entry.add(label(sentence, "small", wrap=True), form)
+        if sentence:
+            entry.add(label(sentence, "small", wrap=True))
+        entry.add(form)
         self.submit_button = button(verb, "primary", icon="check", on=self.submit)
         buttons = row(self.submit_button, KeyCap("Ctrl+Return"), None, button(_("Give up"), "link", on=self.discard))
         if not is_long:

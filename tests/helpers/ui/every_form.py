@@ -100,7 +100,7 @@ from secretariat.features.members.ui.shared.code_and_picker_fields import Member
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.objectives.ui.objective_and_action_forms import edit_action, edit_objective
-from secretariat.features.press.ui.edit_forms import build_coverage_form, build_press_contact_form, open_release_dialog
+from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
 from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 from secretariat.features.related_members.routes import RelatedVotersRoute
@@ -519,9 +519,9 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_approach_form, lambda window: open_charters_page(window, 2).open_approach_form()),
     ],
     "mail, press": [
-        (open_release_dialog, lambda window: open_press_page(window, "releases").new_record()),
-        (build_press_contact_form, lambda window: open_press_page(window, "contacts").new_record()),
-        (build_coverage_form, lambda window: open_press_page(window, "coverage").new_record()),
+        (PressReleaseList.open_release_dialog, lambda window: open_press_page(window, "releases").new_record()),
+        (PressContactList.edit, lambda window: open_press_page(window, "contacts").new_record()),
+        (PressCoverageList.edit, lambda window: open_press_page(window, "coverage").new_record()),
     ],
     "mail, letter": [(TenderForm, a_tender)],
     "home": [

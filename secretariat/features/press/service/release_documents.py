@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
-from datetime import datetime
-
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_phone
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_association_detail, load_stationery
@@ -22,21 +17,15 @@ from secretariat.features.mail.service.common_letter_data import LetterServiceBa
 from secretariat.features.press import queries
 from secretariat.features.press.documents import RELEASE_PDF_KEY, PressReleaseLetters, build_release_document
 from secretariat.features.press.models import PressRelease
+from secretariat.features.press.release_figures import load_press_release_figures
 from secretariat.features.press.release_pdf import write_release
-from secretariat.features.press.rows import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow
+from secretariat.features.press.rows import PressContactRow, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.text import RELEASE, format_press_figures, format_quote_warning
 from secretariat.pdf.atomic_file_output import Target
 
-PressFiguresLoader = Callable[[Session, datetime], tuple[PressFigures, PressFigures | None]]
-"""Callable returning today's figures and those of the last approved report, if any."""
-
 
 class PressDocumentsService(LetterServiceBase):
-    """Produce press releases; ``figures`` is injected because reports are a higher layer."""
-
-    def __init__(self, store: Store, *, figures: PressFiguresLoader) -> None:
-        super().__init__(store)
-        self._figures = figures
+    """Produce press releases."""
 
     def build_release_defaults(self) -> ReleaseDefaults:
         """Build the initial texts of a new press release.
@@ -46,7 +35,10 @@ class PressDocumentsService(LetterServiceBase):
         """
         with self._store.read() as unit:
             session, now = unit.session, self._store.clock.now()
-            association, (current, approved) = load_association_detail(session), self._figures(session, now)
+            association, (current, approved) = (
+                load_association_detail(session),
+                load_press_release_figures(session, now),
+            )
             is_caledonian = association.territory is Territory.CALEDONIE
             about = (
                 association.tagline and f"{association.tagline.rstrip('.')}.",

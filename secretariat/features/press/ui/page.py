@@ -1,4 +1,4 @@
-"""Show press releases, contacts and mentions (« Presse et partenaires », under Courrier)."""
+"""Show press releases, contacts and mentions (Courrier › Presse)."""
 
 from __future__ import annotations
 
@@ -6,260 +6,187 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QUrl
+from PySide6.QtCore import QSize, QUrl
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_date, format_phone, format_short_date
 from secretariat.core.routes import NewPressReleaseRoute, PressRoute, Route, SendPressReleaseRoute
-from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
+from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
+from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.rules import ContactKind
-from secretariat.features.press.text import format_coverage_counts, format_quote_warning
-from secretariat.features.press.ui import edit_forms
-from secretariat.features.press.ui.inspector import summarize_article, summarize_press_contact, summarize_release
-from secretariat.features.press.ui.list_pane import PressListPane
-from secretariat.features.press.ui.table_columns import (
-    build_coverage_columns,
-    build_press_contact_columns,
-    build_release_columns,
-)
+from secretariat.features.press.service import PressService
+from secretariat.features.press.service.release_documents import PressDocumentsService
+from secretariat.features.press.text import format_coverage_counts, format_embargo, format_quote_warning
 from secretariat.ui.actions import act
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.kit.filtered_list_card import FilteredListCard
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.list_page import ListGroupPage, ListPage
 from secretariat.ui.kit.menus import MenuItem
-from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.kit.record_form import RecordForm
+from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_external_url
-from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
-from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
-from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
-
-_PageData = tuple[tuple[ReleaseRow, ...], tuple[PressContactRow, ...], tuple[CoverageRow, ...]]
-_NO_DATA: _PageData = ((), (), ())
-RELEASES, CONTACTS, COVERAGE = "releases", "contacts", "coverage"
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.validated_form_grid import set_control_value
 
 
-class PressPage(Page):
-    """Switch between three lists; the primary button adds to the visible one."""
+class PressPage(ListGroupPage):
+    """Switch between the three lists."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.context, self._can_write = context, not context.opened.store.is_read_only
-        self._releases, self._contacts, self._coverage = _NO_DATA
-        self._tab_labels = {RELEASES: _("Press releases"), CONTACTS: _("Contacts"), COVERAGE: _("Press mentions")}
-        self._add_labels = {
-            RELEASES: _("New press release"),
-            CONTACTS: _("New contact"),
-            COVERAGE: _("New press mention"),
+        self.releases = PressReleaseList(context, self)
+        self.contacts = PressContactList(context, self)
+        self.coverage = PressCoverageList(context, self)
+        lists: dict[str, ListPage[Any]] = {
+            "releases": self.releases,
+            "contacts": self.contacts,
+            "coverage": self.coverage,
         }
-        self.choice = SegmentedControl([*self._tab_labels.items()], name=_("Press and partners"))
-        self.new = button(self._add_labels[RELEASES], "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
-        self.new.setEnabled(self._can_write)
-        self.bar = Toolbar()
-        self.bar.add_left(self.choice)
-        self.bar.add_right(self.new)
-        self.parts = {
-            RELEASES: self._build_releases(),
-            CONTACTS: self._build_contacts(),
-            COVERAGE: self._build_coverage(),
+        super().__init__(context, _("Press"), lists, parent)
+
+    def go_to(self, route: Route) -> None:
+        """Show the list that the route names, and start a press release if it asks for one."""
+        if isinstance(route, PressRoute):
+            self.choice.choose(route.part or "releases")
+            is_new = isinstance(route, NewPressReleaseRoute)
+            self.current_list.live.call_when_loaded(self.new_record if is_new else self.activate)
+
+    def add_coverage(self, release_id: int) -> None:
+        """Open the form of a new press mention that a release led to."""
+        self.choice.choose("coverage")
+        self.coverage.edit(None, release_id)
+
+    def summarize_coverage(self, is_related: Callable[[CoverageRow], bool]) -> dict[str, str]:
+        """Return the inspector section that lists the related press mentions."""
+        articles = [article for article in self.coverage.rows if is_related(article)]
+        lines = (f"{format_short_date(article.published_on)} · {article.medium}" for article in articles)
+        return {format_coverage_counts(articles): "\n".join(lines)}
+
+
+class PressReleaseList(ListPage[ReleaseRow]):
+    """List, write, preview and send press releases."""
+
+    title = N_("Press releases")
+    new_label = N_("New press release")
+    search_hint = N_("Title")
+    empty_icon = "send"
+    empty_title = N_("No press release yet")
+    empty_hint = N_("A new one begins with today’s figures of the association.")
+
+    def __init__(self, context: UiContext, press: PressPage) -> None:
+        super().__init__(context)
+        self._press = press
+
+    def load(self, app: Application) -> Sequence[ReleaseRow]:
+        return app.service(PressService).releases()
+
+    def delete(self, app: Application, row: ReleaseRow) -> None:
+        app.service(PressService).remove_release(row.id)
+
+    def add_columns(self, columns: Columns[ReleaseRow]) -> None:
+        columns.add_date("dated_on", _("Date"), lambda row: row.dated_on)
+        columns.add_name("title", _("Title"), lambda row: row.title)
+        columns.add_status("state", _("State"), _build_release_pill)
+        columns.add_number("coverage", _("Press mentions"), lambda row: row.coverage, width=100)
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[ReleaseRow], bool]]]:
+        return [("unsent", _("To send"), lambda row: not row.sent or row.waiting > 0)]
+
+    def format_footer(self, rows: Sequence[ReleaseRow]) -> str:
+        return ngettext("{count} press release", "{count} press releases", len(rows))
+
+    def summarize(self, row: ReleaseRow) -> RecordSummary:
+        sections = {
+            _("Before it is sent"): format_quote_warning(row),
+            _("Embargo until"): format_embargo(row.embargo_at) if row.is_embargoed and row.embargo_at else "",
+            _("Opening lines"): row.lead,
+            **self._press.summarize_coverage(lambda article: article.release_id == row.id),
         }
-        self._stack = make_stack(self.parts[RELEASES])
-        add_page(self._stack, self.parts[CONTACTS])
-        add_page(self._stack, self.parts[COVERAGE])
-        self.setLayout(column(self.bar, (self._stack, 1), spacing=0))
-        self.choice.chosen.connect(lambda _key: self._show_current_pane())
-        self.live = LiveQuery(self, context, self._load_data, self._show_data)
+        return RecordSummary(row.title, [format_date(row.dated_on)], sections, _build_release_pill(row))
 
-    def _build_pane(
-        self,
-        rows: FilteredListCard,
-        empty: EmptyState,
-        describe: Callable[..., Any],
-        remove: Callable[[int], object],
-        build_actions: Callable[[Any], list[MenuItem]],
-        edit: Callable[[Any], object],
-        count: Callable[..., str],
-    ) -> PressListPane:
-        def delete(row: Any) -> None:
-            if self._can_write:
-                act(self.context, lambda _progress: remove(row.id), owner=self)
+    def list_actions(self, row: ReleaseRow) -> list[MenuItem]:
+        preview, edit = (_("See the page"), partial(self._preview, row), True), self.get_edit_action(row)
+        return [
+            (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self.can_write),
+            *((edit, preview) if format_quote_warning(row) else (preview, edit)),
+            (_("New press mention"), partial(self._press.add_coverage, row.id), self.can_write),
+            self.get_delete_action(row),
+        ]
 
-        return PressListPane(
-            self.context,
-            rows,
-            empty,
-            describe=lambda row: describe(row, self._coverage),
-            remove=delete,
-            count=count,
-            build_actions=lambda row: [*build_actions(row), (_("Delete"), partial(delete, row), self._can_write)],
-            edit=lambda row: self._can_write and edit(row),
-        )
-
-    def _build_releases(self) -> PressListPane:
-        chips = (
-            ("all", pgettext("debts", "All"), bool),
-            ("unsent", _("To send"), lambda row: not row.sent or row.waiting),
-        )
-        rows = FilteredListCard(
-            build_release_columns(), chips, hint=_("Title"), name=self._tab_labels[RELEASES], nothing=_("Nothing here")
-        )
-        empty = EmptyState(
-            "send", _("No press release yet"), _("A new one begins with today’s figures of the association.")
-        )
-
-        def build_actions(row: ReleaseRow) -> list[MenuItem]:
-            see: MenuItem = (_("See the page"), partial(self.print_release, row), True)
-            change: MenuItem = (_("Edit"), partial(self.edit_release, row), self._can_write)
-            return [
-                (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self._can_write),
-                *((change, see) if format_quote_warning(row) else (see, change)),
-                (_("New press mention"), partial(self.edit_article, None, row.id), self._can_write),
-            ]
-
-        return self._build_pane(
-            rows,
-            empty,
-            summarize_release,
-            self.context.opened.press.remove_release,
-            build_actions,
-            self.edit_release,
-            lambda visible_rows: ngettext("{count} press release", "{count} press releases", len(visible_rows)),
-        )
-
-    def _build_contacts(self) -> PressListPane:
-        chips = (
-            ("all", pgettext("debts", "All"), bool),
-            ("press", _("Journalists"), lambda row: row.kind is ContactKind.JOURNALIST),
-            ("partners", _("Partners"), lambda row: row.kind is ContactKind.PARTNER),
-            ("stale", _("Silent for 3 years"), lambda row: row.is_stale),
-        )
-        rows = FilteredListCard(
-            build_press_contact_columns(),
-            chips,
-            hint=_("Medium, name, area"),
-            name=_("Press and partners"),
-            nothing=_("Nobody here"),
-        )
-        empty = EmptyState(
-            "people", _("No contact yet"), _("Add the journalists and partners who are to get your releases.")
-        )
-
-        def build_actions(row: PressContactRow) -> list[MenuItem]:
-            return [
-                (_("Edit"), partial(self.edit_contact, row), self._can_write),
-                (_("Copy the address"), partial(self._copy, row.email), bool(row.email)),
-            ]
-
-        return self._build_pane(
-            rows,
-            empty,
-            summarize_press_contact,
-            self.context.opened.press.remove_contact,
-            build_actions,
-            self.edit_contact,
-            lambda visible_rows: ngettext("{count} contact", "{count} contacts", len(visible_rows)),
-        )
-
-    def _build_coverage(self) -> PressListPane:
-        year = self.context.today().year
-        chips = (
-            ("all", pgettext("decisions", "All"), bool),
-            ("year", _("This year"), lambda row: row.published_on.year == year),
-        )
-        rows = FilteredListCard(
-            build_coverage_columns(),
-            chips,
-            hint=_("Title, medium"),
-            name=self._tab_labels[COVERAGE],
-            nothing=_("Nothing here"),
-        )
-        empty = EmptyState(
-            "globe", _("No press mention yet"), _("Note each article or broadcast: the report counts them.")
-        )
-
-        def build_actions(row: CoverageRow) -> list[MenuItem]:
-            return [
-                (
-                    _("Read the article"),
-                    partial(open_external_url, QUrl(row.link), partial(self._copy, row.link)),
-                    bool(row.link),
-                ),
-                (_("Edit"), partial(self.edit_article, row), self._can_write),
-            ]
-
-        return self._build_pane(
-            rows,
-            empty,
-            summarize_article,
-            self.context.opened.press.remove_coverage,
-            build_actions,
-            self.edit_article,
-            format_coverage_counts,
-        )
-
-    @property
-    def current_pane(self) -> PressListPane:
-        """Return the visible list pane."""
-        return self.parts[self.choice.current()]
-
-    def _load_data(self, app: Application) -> _PageData:
-        return app.press.releases(), app.press.contacts(), app.press.coverage()
-
-    def _show_data(self, data: _PageData) -> None:
-        self._releases, self._contacts, self._coverage = data
-        for (key, part), rows in zip(self.parts.items(), data, strict=True):
-            part.show_rows(rows)
-            self.choice.set_text(key, f"{self._tab_labels[key]} · {len(rows)}" if rows else self._tab_labels[key])
-        self.parts[CONTACTS].list.hide_unused_filters(("stale",))
-
-    def _show_current_pane(self) -> None:
-        self._stack.setCurrentWidget(self.current_pane)
-        self.new.setText(self._add_labels[self.choice.current()])
-
-    def _copy(self, text: str) -> None:
-        QGuiApplication.clipboard().setText(text)
-        self.context.notify(_("Copied: {text}", text=text))
-
-    def edit_release(self, row: ReleaseRow | None) -> None:
-        """Compute today's figures, then open the dialog of a release (a new one if None)."""
-        documents = self.context.opened.press_documents
+    def edit(self, row: ReleaseRow | None) -> None:
+        """Compute today's figures, then open the dialog."""
+        documents = self.context.opened.service(PressDocumentsService)
         act(
             self.context,
             lambda _progress: documents.build_release_defaults(),
             owner=self,
-            on_done=lambda start: (
-                self.findChild(FormDialog)
-                or edit_forms.open_release_dialog(self, row, start, self.parts[RELEASES].select_row)
-            ),
+            on_done=partial(self.open_release_dialog, row),
         )
 
-    def edit_contact(self, row: PressContactRow | None) -> None:
-        """Open the form of a press contact, or of a new one if None."""
-        form = edit_forms.build_press_contact_form(self.context, row, self._contacts)
-        self.parts[CONTACTS].edit_in_form(form, self.context.opened.press.save_contact)
+    def open_release_dialog(self, row: ReleaseRow | None, defaults: ReleaseDefaults) -> None:
+        if self.findChild(FormDialog):  # the user clicked twice while the figures were computed
+            return
+        form, embargo = RecordForm(self.context, "release", row), row.embargo_at if row else None
+        hint = _("It tells the news: “120 first aiders trained in a year”.")
+        title = form.add_text("title", _("Title"), row.title if row else "", required=True, help=hint)
+        hint = _("Who, what, where, when, why: it may be printed alone.")
+        lead = form.add_paragraphs("lead", _("Opening lines"), row.lead if row else "", required=True, help=hint)
+        text = form.add_paragraphs("text", _("Text"), row.text if row else defaults.figures, height=132)
+        text_edit = form.get_control("text", QPlainTextEdit)
+        figures = button(_("Insert today’s figures"), "link", compact=True, tip=defaults.figures, on=text_edit.setFocus)
+        figures.clicked.connect(lambda: text_edit.insertPlainText(defaults.figures))
+        form.fields["text"].add_link(figures)
+        quote = form.add_paragraphs("quote", _("Words quoted"), row.quote if row else "", height=58)
+        quoted = form.add_text("quoted", _("Said by"), row.quoted if row else "", span=7)
+        is_approved = form.add_checkbox(
+            "is_quote_approved",
+            _("Agreement of its author"),
+            row.is_quote_approved if row else False,
+            text=_("The quotation is approved"),
+            span=5,
+        )
+        hint = _("With the figures of the last approved report, if any.")
+        about = form.add_paragraphs("about", _("About the association"), (row or defaults).about, help=hint)
+        hint = _("A name, a mobile number, an e-mail address.")
+        contact = form.add_text("contact", _("Press contact"), (row or defaults).contact, help=hint)
+        day = row.dated_on if row else self.context.today()
+        dated_on = form.add_date("released_on", _("Date"), day, required=True, tense=DateTense.EITHER, span=4)
+        embargo_on = form.add_date(
+            "embargo_on", _("Embargo until"), embargo.date() if embargo else None, tense=DateTense.COMING, span=4
+        )
+        embargo_time = form.add_time("embargo_time", _("Hour"), embargo.time() if embargo else None, span=4)
+        self.open_dialog(
+            form,
+            _("Change the release") if row else _("New press release"),
+            lambda: SavePressRelease(
+                id=form.record_id,
+                version=form.version,
+                title=title(),
+                lead=lead(),
+                text=text(),
+                quote=quote(),
+                quoted=quoted(),
+                is_quote_approved=is_approved(),
+                about=about(),
+                contact=contact(),
+                dated_on=dated_on(),
+                embargo_on=embargo_on(),
+                embargo_time=embargo_time(),
+            ),
+            self.context.opened.service(PressService).save_release,
+            size=QSize(820, 700),
+        )
 
-    def edit_article(self, row: CoverageRow | None, release_id: int | None = None) -> None:
-        """Open the form of a press mention, or of a new one optionally linked to a release."""
-        suggestions: dict[str, Sequence[str]] = {
-            "medium": [
-                *(contact.medium for contact in self._contacts),
-                *(article.medium for article in self._coverage),
-            ],
-            "author": [contact.name for contact in self._contacts],
-            "dispatch": [article.dispatch for article in self._coverage],
-        }
-        self.choice.choose(COVERAGE)
-        form = edit_forms.build_coverage_form(self.context, row, self._releases, suggestions, release_id)
-        self.parts[COVERAGE].edit_in_form(form, self.context.opened.press.save_coverage)
-
-    def print_release(self, row: ReleaseRow) -> None:
-        """Open the print preview of a press release."""
-        documents = self.context.opened.press_documents
+    def _preview(self, row: ReleaseRow) -> None:
+        documents = self.context.opened.service(PressDocumentsService)
         preview_print(
             self.context,
             self,
@@ -268,32 +195,235 @@ class PressPage(Page):
             file_name=safe_file_name(f"{row.title}.pdf"),
         )
 
-    # Page interface
 
-    def activate(self) -> None:
-        self.current_pane.list.table.setFocus()
+class PressContactList(ListPage[PressContactRow]):
+    """List and edit the journalists and partners who receive press releases."""
 
-    def go_to(self, route: Route) -> None:
-        """Show the list that the route names, and start a press release if it asks for one."""
-        if isinstance(route, PressRoute):
-            self.choice.choose(route.part or RELEASES)
-            self.live.call_when_loaded(self.new_record if isinstance(route, NewPressReleaseRoute) else self.activate)
+    title = N_("Contacts")
+    new_label = N_("New contact")
+    search_hint = N_("Medium, name, area")
+    empty_icon = "people"
+    empty_title = N_("No contact yet")
+    empty_hint = N_("Add the journalists and partners who are to get your releases.")
 
-    def search_field(self) -> SearchField:
-        return self.current_pane.list.search
+    def __init__(self, context: UiContext, press: PressPage) -> None:
+        super().__init__(context)
+        self._press = press
+        self.loaded.connect(lambda: self.list.hide_unused_filters(["stale"]))
 
-    def new_record(self) -> None:
-        """Open a blank release, contact or mention form, depending on the list shown."""
-        edit: dict[str, Callable[[None], None]] = {
-            RELEASES: self.edit_release,
-            CONTACTS: self.edit_contact,
-            COVERAGE: self.edit_article,
+    def load(self, app: Application) -> Sequence[PressContactRow]:
+        return app.service(PressService).contacts()
+
+    def delete(self, app: Application, row: PressContactRow) -> None:
+        app.service(PressService).remove_contact(row.id)
+
+    def add_columns(self, columns: Columns[PressContactRow]) -> None:
+        columns.add_name("medium", _("Medium or partner"), lambda row: row.medium, width=180, min_width=48, stretch=2)
+        columns.add_text("name", _("Name"), lambda row: row.name, width=140, stretch=1, is_brief=True)
+        columns.add_text("area", _("Area covered"), lambda row: row.area, width=140, stretch=1)
+        columns.add_text(
+            "subjects", _("Subjects followed"), lambda row: row.subjects, kind="muted", width=160, stretch=2
+        )
+        columns.add_status("state", _("Press releases"), _build_contact_pill)
+        columns.add_text("email", _("E-mail"), lambda row: row.email, width=220, is_hidden=True)
+        columns.add_text("phone", _("Phone"), _format_contact_phone, is_hidden=True)
+        columns.add_text("rhythm", _("Rhythm and closing"), lambda row: row.rhythm, width=200, is_hidden=True)
+        columns.add_date("last_on", _("Last exchange"), lambda row: row.last_on, width=130, is_hidden=True)
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[PressContactRow], bool]]]:
+        return [
+            ("press", _("Journalists"), lambda row: row.kind is ContactKind.JOURNALIST),
+            ("partners", _("Partners"), lambda row: row.kind is ContactKind.PARTNER),
+            ("stale", _("Silent for 3 years"), lambda row: row.is_stale),
+        ]
+
+    def format_footer(self, rows: Sequence[PressContactRow]) -> str:
+        return ngettext("{count} contact", "{count} contacts", len(rows))
+
+    def summarize(self, row: PressContactRow) -> RecordSummary:
+        warning = _("Delete this contact, or note a newer exchange.") if row.is_stale else ""
+        sections = {
+            _("Contact details"): f"{row.email}\n{_format_contact_phone(row)}".strip(),
+            _("Subjects followed"): row.subjects,
+            _("Rhythm and closing"): row.rhythm,
+            _("Last exchange"): f"{format_date(row.last_on)}\n{warning}".strip(),
+            **self._press.summarize_coverage(lambda article: is_same_name(article.author, row.name)),
         }
-        if self._can_write:
-            edit[self.choice.current()](None)
+        subtitles = [_(row.kind.label), row.name and row.medium, row.area]
+        return RecordSummary(row.display_name, subtitles, sections, _build_contact_pill(row))
 
-    def on_escape(self) -> None:
-        self.current_pane.on_escape()
+    def list_actions(self, row: PressContactRow) -> list[MenuItem]:
+        copy = _("Copy the address"), partial(_copy, self.context, row.email), bool(row.email)
+        return [self.get_edit_action(row), copy, self.get_delete_action(row)]
 
-    def focus_areas(self) -> list[QWidget]:
-        return [self.bar, self.current_pane.list, self.current_pane.side]
+    def edit(self, row: PressContactRow | None) -> None:
+        form = RecordForm(self.context, "press-contact", row)
+        media, areas = [contact.medium for contact in self.rows], [contact.area for contact in self.rows]
+        medium = form.add_text(
+            "medium", _("Medium or partner"), row.medium if row else "", required=True, suggestions=media
+        )
+        name = form.add_text("name", _("Name"), row.name if row else "", span=6)
+        kind = form.add_enum("kind", _("Kind"), row.kind if row else ContactKind.JOURNALIST, span=6)
+        email = form.add_text("email", _("E-mail"), row.email if row else "")
+        phone = form.add_text("phone", _("Phone"), _format_contact_phone(row) if row else "", span=6)
+        area = form.add_text("area", _("Area covered"), row.area if row else "", suggestions=areas, span=6)
+        subjects = form.add_text("subjects", _("Subjects followed"), row.subjects if row else "", span=6)
+        rhythm = form.add_text("rhythm", _("Rhythm and closing"), row.rhythm if row else "", span=6)
+        accepts_embargo = form.add_checkbox(
+            "accepts_embargo", _("Embargoes"), row.accepts_embargo if row else False, text=_("Accepts them"), span=6
+        )
+        refuses = form.add_checkbox(
+            "refuses", _("Press releases"), bool(row and row.refused_on), text=_("Wants no more"), span=6
+        )
+        day = row.heard_on if row else self.context.today()
+        heard_on = form.add_date("heard_on", _("Last exchange"), day, required=True, span=8)
+
+        def fill_from_colleague() -> None:
+            colleagues = (contact for contact in self.rows if name_key(contact.medium) == name_key(medium()))
+            if colleague := next(colleagues, None):
+                set_control_value(form.fields["area"].control, area() or colleague.area)
+                set_control_value(form.fields["rhythm"].control, rhythm() or colleague.rhythm)
+
+        if row is None:
+            form.get_control("medium", QLineEdit).editingFinished.connect(fill_from_colleague)
+        self.open_form(
+            form,
+            _("Change the contact") if row else _("New contact"),
+            lambda: SavePressContact(
+                id=form.record_id,
+                version=form.version,
+                medium=medium(),
+                name=name(),
+                kind=kind(),
+                email=email(),
+                phone=phone(),
+                area=area(),
+                subjects=subjects(),
+                rhythm=rhythm(),
+                accepts_embargo=accepts_embargo(),
+                refuses=refuses(),
+                heard_on=heard_on(),
+            ),
+            self.context.opened.service(PressService).save_contact,
+            hint=_("At work only; without any exchange, kept for three years."),
+        )
+
+
+class PressCoverageList(ListPage[CoverageRow]):
+    """List and edit the articles and broadcasts that mention the association."""
+
+    title = N_("Press mentions")
+    new_label = N_("New press mention")
+    search_hint = N_("Title, medium")
+    empty_icon = "globe"
+    empty_title = N_("No press mention yet")
+    empty_hint = N_("Note each article or broadcast: the report counts them.")
+
+    def __init__(self, context: UiContext, press: PressPage) -> None:
+        super().__init__(context)
+        self._press = press
+
+    def load(self, app: Application) -> Sequence[CoverageRow]:
+        return app.service(PressService).coverage()
+
+    def delete(self, app: Application, row: CoverageRow) -> None:
+        app.service(PressService).remove_coverage(row.id)
+
+    def add_columns(self, columns: Columns[CoverageRow]) -> None:
+        columns.add_date("published_on", _("Date"), lambda row: row.published_on)
+        columns.add_text("medium", _("Medium"), lambda row: row.medium, width=170, stretch=1, is_brief=True)
+        columns.add_name("title", _("Title"), lambda row: row.title)
+        columns.add_text("author", _("Written by"), lambda row: row.author, kind="muted", width=130, stretch=1)
+        columns.add_text("dispatch", _("Dispatch taken up"), lambda row: row.dispatch, kind="muted", width=140)
+        columns.add_text("link", _("Link"), lambda row: row.link, width=240, is_hidden=True)
+        columns.add_text("note", _("In one sentence"), lambda row: row.note, width=240, is_hidden=True)
+        columns.add_text("release", _("Press release"), lambda row: row.release, width=240, is_hidden=True)
+
+    def get_all_label(self) -> str:
+        return pgettext("decisions", "All")
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[CoverageRow], bool]]]:
+        year = self.context.today().year
+        return [("year", _("This year"), lambda row: row.published_on.year == year)]
+
+    def format_footer(self, rows: Sequence[CoverageRow]) -> str:
+        return format_coverage_counts(rows)
+
+    def summarize(self, row: CoverageRow) -> RecordSummary:
+        sections = {
+            _("In one sentence"): row.note,
+            _("Dispatch taken up"): row.dispatch,
+            _("Press release"): row.release,
+        }
+        return RecordSummary(row.title, [row.medium, format_date(row.published_on), row.author], sections)
+
+    def list_actions(self, row: CoverageRow) -> list[MenuItem]:
+        open_link = partial(open_external_url, QUrl(row.link), partial(_copy, self.context, row.link))
+        return [(_("Read the article"), open_link, bool(row.link)), *super().list_actions(row)]
+
+    def edit(self, row: CoverageRow | None, release_id: int | None = None) -> None:
+        form, contacts = RecordForm(self.context, "coverage", row), self._press.contacts.rows
+        media = [contact.medium for contact in contacts] + [article.medium for article in self.rows]
+        authors, dispatches = [contact.name for contact in contacts], [article.dispatch for article in self.rows]
+        releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]
+        title = form.add_text("title", _("Title"), row.title if row else "", required=True)
+        medium = form.add_text(
+            "medium", _("Medium"), row.medium if row else "", required=True, suggestions=media, span=6
+        )
+        day = row.published_on if row else self.context.today()
+        published_on = form.add_date("published_on", _("Published on"), day, required=True, span=6)
+        link = form.add_text("link", _("Link"), row.link if row else "")
+        author = form.add_text("author", _("Written by"), row.author if row else "", suggestions=authors, span=6)
+        dispatch = form.add_text(
+            "dispatch", _("Dispatch taken up"), row.dispatch if row else "", suggestions=dispatches, span=6
+        )
+        note = form.add_text("note", _("In one sentence"), row.note if row else "")
+        release = form.add_choice("release_id", _("Press release"), row.release_id if row else release_id, releases)
+        self.open_form(
+            form,
+            _("Change the press mention") if row else _("New press mention"),
+            lambda: SavePressCoverage(
+                id=form.record_id,
+                version=form.version,
+                title=title(),
+                medium=medium(),
+                published_on=published_on(),
+                link=link(),
+                author=author(),
+                dispatch=dispatch(),
+                note=note(),
+                release_id=release(),
+            ),
+            self.context.opened.service(PressService).save_coverage,
+            hint=_("The link and a sentence of your own: passing on a copy of the article needs a licence."),
+        )
+
+
+def _build_release_pill(row: ReleaseRow) -> PillSpec:
+    if row.waiting:
+        text = ngettext("{count} still to leave", "{count} still to leave", row.waiting)
+        return PillSpec(text=text, tone="info", sign="part")
+    if row.sent:
+        return PillSpec(text=_("Sent to {count}", count=row.sent), tone="ok", sign="done")
+    if format_quote_warning(row):
+        return PillSpec(text=_("Quotation to approve"), tone="warn", sign="act")
+    return PillSpec(text=_("Not sent yet"), sign="wait")
+
+
+def _build_contact_pill(row: PressContactRow) -> PillSpec:
+    if row.refused_on is not None:
+        return PillSpec(text=_("Wants none"), sign="none")
+    if not row.email:
+        return PillSpec(text=_("No e-mail"), tone="bad", sign="act")
+    if row.is_stale:
+        return PillSpec(text=_("Silent for 3 years"), tone="warn", sign="part")
+    return PillSpec(text=_("Under embargo too") if row.accepts_embargo else _("Gets them"), tone="ok", sign="done")
+
+
+def _format_contact_phone(row: PressContactRow) -> str:
+    return row.phone and format_phone(row.phone)
+
+
+def _copy(context: UiContext, text: str) -> None:
+    QGuiApplication.clipboard().setText(text)
+    context.notify(_("Copied: {text}", text=text))

@@ -161,7 +161,7 @@ def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
     hands.press("Return")
     hands.type("Un chapeau")
     hands.press("Ctrl+Return")
-    release_view = opened.current_page().press.current_pane.inspector  # type: ignore[attr-defined]
+    release_view = opened.current_page().press.current_list.inspector  # type: ignore[attr-defined]
     assert release_view.title.text() == "Un titre"
     release_view.buttons[0].click()
     settle(opened)
@@ -176,7 +176,7 @@ def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     page = open_press_page(opened, "contacts")
-    existing = page.current_pane.list.model.rows[0]
+    existing = page.current_list.list.model.rows[0]
     hands.press("Ctrl+N")
     set_control_value(find_open_form(opened).fields["medium"].control, existing.medium[:-1])
     hands.press("End")
@@ -185,10 +185,10 @@ def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
     find_open_form(opened).focus("name")
     hands.type("Zoe Brun")
     hands.press("Ctrl+Return")
-    added = page.current_pane.list.table.current_row()
+    added = page.current_list.list.table.current_row()
     assert (added.name, added.area) == ("Zoe Brun", existing.area)
     hands.press("Del")
-    assert "Zoe Brun" not in [line.name for line in page.current_pane.list.model.rows]
+    assert "Zoe Brun" not in [line.name for line in page.current_list.list.model.rows]
 
 
 def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:

@@ -1,0 +1,274 @@
+"""Provide the page of an ordinary list. A subclass describes its records; search, keys, undo and export follow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtGui import QShowEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.filtered_list_card import FilteredListCard
+from secretariat.ui.kit.list_pane import ListPane
+from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
+from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
+from secretariat.ui.kit.record_inspector import RecordInspector, RecordSummary
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import add_page, button, column, label, make_stack
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class ListedRow(Protocol):
+    """Describe a row of a list, whose ``id`` is unique in it."""
+
+    @property
+    def id(self) -> int: ...
+
+
+R = TypeVar("R", bound=ListedRow)
+C = TypeVar("C")
+
+
+class ListPage(Page, Generic[R]):
+    """Show a searchable list of ``R`` with an inspector, and reload it when its tables change.
+
+    A subclass sets the texts below with ``N_`` and implements ``load``, ``add_columns`` and ``summarize``. It adds
+    ``edit`` and ``delete`` if its records can change; otherwise it overrides ``list_actions``.
+    """
+
+    title: ClassVar[str]
+    new_label: ClassVar[str] = ""  # without it, the page has no « Nouveau » button and no toolbar
+    search_hint: ClassVar[str] = N_("Search")
+    empty_icon: ClassVar[str] = "list"
+    empty_title: ClassVar[str] = N_("Nothing here")
+    empty_hint: ClassVar[str] = ""
+
+    loaded = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context, self.can_write = context, not context.opened.store.is_read_only
+        self.rows: Sequence[R] = ()
+        self._row_to_select: int | None = None
+        columns = Columns[R]()
+        self.add_columns(columns)
+        self.list = FilteredListCard(
+            columns,
+            [("all", self.get_all_label(), bool), *self.list_filters()],
+            hint=_(self.search_hint),
+            name=_(self.title),
+            nothing=_("Nothing here"),
+        )
+        self.list.get_name = next((entry for entry in columns if entry.kind == "strong"), columns[0]).text
+        self.inspector = RecordInspector()
+        empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint))
+        self.pane = ListPane(context, self.list, self.inspector, empty)
+        self.toolbar = Toolbar()
+        self.setLayout(column(self.toolbar, (self.pane, 1), spacing=0))
+        if self.new_label:
+            self.new_button = button(_(self.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
+            self.new_button.setEnabled(self.can_write)
+            self.toolbar.add_left(label(_(self.title), "sub"))
+            self.toolbar.add_right(self.new_button)
+        else:
+            self.toolbar.hide()
+        self._connect_table()
+        self.live = LiveQuery(self, context, self.load, self.show_rows)
+
+    def _connect_table(self) -> None:
+        table = self.list.table
+        table.setSelectionMode(table.SelectionMode.SingleSelection)
+        table.notes = lambda rows: self.list.build_print_notes(self.format_footer(rows))
+        table.activated_row.connect(self._request_edit)
+        table.edit_requested.connect(self._request_edit)
+        table.remove_requested.connect(lambda rows: self._request_delete(rows[0]))
+        table.menu_requested.connect(
+            lambda position, rows: build_grouped_menu(self, self.list_actions(rows[0])).popup(position)
+        )
+        self.pane.view_changed.connect(self.update_footer_and_inspector)
+
+    # To implement
+
+    def load(self, app: Application) -> Sequence[R]:
+        """Return the rows. Runs in a worker thread, so it must not touch a widget."""
+        raise NotImplementedError
+
+    def add_columns(self, columns: Columns[R]) -> None:
+        raise NotImplementedError
+
+    def summarize(self, row: R) -> RecordSummary:
+        """Return what the inspector shows for a row."""
+        raise NotImplementedError
+
+    def edit(self, row: R | None) -> None:
+        """Build the form of a row, or of a new record if None, and pass it to ``open_form`` or ``open_dialog``."""
+
+    def delete(self, app: Application, row: R) -> None:
+        """Delete the record of a row. Runs in a worker thread; the window then offers to undo it."""
+
+    # To override if needed
+
+    def list_actions(self, row: R) -> list[MenuItem]:
+        """List what can be done with a row, the most useful first."""
+        return [self.get_edit_action(row), self.get_delete_action(row)]
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[R], bool]]]:
+        """List the (key, label, predicate) of the filter chips that follow « Tous »."""
+        return []
+
+    def get_all_label(self) -> str:
+        """Return the label of the chip that shows every row, which agrees with the records' name in French."""
+        return pgettext("debts", "All")
+
+    def format_footer(self, rows: Sequence[R]) -> str:
+        """Count or total the visible rows."""
+        return ngettext("{count} line", "{count} lines", len(rows))
+
+    # For subclasses to call
+
+    def get_edit_action(self, row: R) -> MenuItem:
+        return _("Edit"), partial(self.edit, row), self.can_write
+
+    def get_delete_action(self, row: R) -> MenuItem:
+        return _("Delete"), partial(self._request_delete, row), self.can_write
+
+    def open_form(
+        self, form: RecordForm, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, hint: str = ""
+    ) -> None:
+        """Show a form beside the list. ``save`` runs in a worker thread and returns the id of the row to select."""
+        self.pane.edit_beside(form, title, build_command, save, hint=hint, then=self.select_row)
+
+    def open_dialog(
+        self, form: RecordForm, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, size: QSize
+    ) -> None:
+        """Show a form that is too long for the side panel in a dialog; otherwise as ``open_form``."""
+        open_record_dialog(self, form, title, build_command, save, size=size, then=self.select_row)
+
+    def select_row(self, row_id: int) -> None:
+        """Select a row, now or as soon as it is loaded."""
+        self._row_to_select = None if self.pane.select_row(row_id) else row_id
+
+    def show_rows(self, rows: Sequence[R]) -> None:
+        """Show the loaded rows, and select the one that was just saved, or at first the top one."""
+        is_first = not self.rows
+        self.rows = rows
+        self.list.set_rows(rows)
+        if rows or self.pane.form() is None:
+            self.pane.set_empty(not rows)
+        if rows and is_first and self.pane.form() is None:
+            self.pane.select_row(rows[0].id)
+        if self._row_to_select is not None:
+            self.select_row(self._row_to_select)
+        self.update_footer_and_inspector()
+        self.loaded.emit()
+
+    def update_footer_and_inspector(self) -> None:
+        visible_rows = self.list.model.shown_rows()
+        self.list.footer.set_texts(self.format_footer(visible_rows))
+        if visible_rows and (row := self.list.table.current_row()) is not None:
+            self.inspector.show_summary(self.summarize(row), self.list_actions(row))
+
+    def _request_edit(self, row: R | None) -> None:
+        if self.can_write:
+            self.edit(row)
+
+    def _request_delete(self, row: R) -> None:
+        app = self.context.opened
+        if self.can_write:
+            act(self.context, lambda _progress: self.delete(app, row), owner=self)
+
+    # Page interface
+
+    def activate(self) -> None:
+        self.list.table.setFocus()
+
+    def search_field(self) -> SearchField:
+        return self.list.search
+
+    def new_record(self) -> None:
+        if self.new_label:
+            self._request_edit(None)
+
+    def edit_record(self) -> None:
+        if (row := self.list.table.current_row()) is not None:
+            self._request_edit(row)
+
+    def on_escape(self) -> None:
+        if not self.pane.close_form_or_search():
+            self.pane.close_panel()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [self.toolbar, self.list, self.pane.side]
+
+
+class ListGroupPage(Page):
+    """Switch between related lists, given by key. All stay loaded, so that one can quote the rows of another."""
+
+    def __init__(
+        self, context: UiContext, title: str, lists: Mapping[str, ListPage[Any]], parent: QWidget | None = None
+    ) -> None:
+        super().__init__(parent)
+        self.context, self._lists = context, lists
+        first, *others = lists.values()
+        self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)
+        self.new_button = button(_(first.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
+        self.new_button.setEnabled(first.can_write)
+        self.toolbar = Toolbar()
+        self.toolbar.add_left(self.choice)
+        self.toolbar.add_right(self.new_button)
+        self._stack = make_stack(first)
+        for page in others:
+            add_page(self._stack, page)
+        for page in lists.values():
+            page.toolbar.hide()
+            page.live.is_shown = self.isVisible
+            page.loaded.connect(self._update)
+        self.setLayout(column(self.toolbar, (self._stack, 1), spacing=0))
+        self.choice.chosen.connect(lambda _key: self._update())
+
+    @property
+    def current_list(self) -> ListPage[Any]:
+        return self._lists[self.choice.current()]
+
+    def _update(self) -> None:
+        for key, page in self._lists.items():
+            self.choice.set_text(key, f"{_(page.title)} · {len(page.rows)}" if page.rows else _(page.title))
+        self._stack.setCurrentWidget(self.current_list)
+        self.new_button.setText(_(self.current_list.new_label))
+        self.current_list.update_footer_and_inspector()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Load the hidden lists too."""
+        super().showEvent(event)
+        for page in self._lists.values():
+            page.live.reload_if_stale()
+
+    def activate(self) -> None:
+        self.current_list.activate()
+
+    def search_field(self) -> SearchField:
+        return self.current_list.search_field()
+
+    def new_record(self) -> None:
+        self.current_list.new_record()
+
+    def edit_record(self) -> None:
+        self.current_list.edit_record()
+
+    def on_escape(self) -> None:
+        self.current_list.on_escape()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [self.toolbar, self.current_list.list, self.current_list.pane.side]

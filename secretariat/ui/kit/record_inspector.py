@@ -1,0 +1,78 @@
+"""Show one record beside its list: title, status, actions and a few paragraphs."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from secretariat.core.i18n import _
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
+
+
+@dataclass(frozen=True, slots=True)
+class RecordSummary:
+    """Hold what the inspector shows. ``sections`` maps headings to texts. Empty texts and subtitles are left out."""
+
+    title: str
+    subtitles: Sequence[str] = ()
+    sections: Mapping[str, str] = field(default_factory=dict)
+    status: PillSpec | None = None
+
+
+class RecordInspector(Inspector):
+    """Show a summary. The first two actions are buttons; the others are in the « ⋯ » menu."""
+
+    def __init__(self) -> None:
+        super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
+        self._actions: Sequence[MenuItem] = ()
+        self.title, self._subtitle, self.state = label("", "title", wrap=True), label("", "small", wrap=True), Pill()
+        self.buttons = (
+            button("", "primary", on=lambda: self._actions[0][1]()),
+            button("", on=lambda: self._actions[1][1]()),
+        )
+        self.more = icon_button("more", _("Other actions"), kind="secondary", on=self._show_other_actions)
+        top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
+        top.add(
+            column(self.title, self._subtitle, spacing=2), row(self.state, None), row(*self.buttons, None, self.more)
+        )
+        self._sections, body = column(spacing=12), SidePanelSection()
+        body.add(self._sections)
+        self.panel.add_section(top, rule=False)
+        self.panel.add_section(body)
+        self.panel.body.add(None)
+
+    def show_summary(self, summary: RecordSummary, actions: Sequence[MenuItem]) -> None:
+        self._actions = actions
+        self.title.setText(summary.title)
+        self._subtitle.setText(" · ".join(filter(None, summary.subtitles)))
+        status = summary.status or PillSpec(text="")
+        self.state.set_state(status.text, status.tone, status.sign)
+        for action_button, (text, _call, is_possible) in zip(self.buttons, actions, strict=False):
+            action_button.setText(text)
+            action_button.setEnabled(is_possible)
+        for position, action_button in enumerate((*self.buttons, self.more)):
+            set_shown(action_button, position < len(actions))
+        clear_layout(self._sections)
+        for heading, text in summary.sections.items():
+            if text:
+                section = column(label(heading, "strong"), label(text, wrap=True), spacing=2)
+                self._sections.addWidget(wrap_layout(section))
+        show_added_widgets(self._sections)
+
+    def _show_other_actions(self) -> None:
+        popup_under_button(build_grouped_menu(self, self._actions[len(self.buttons) :]), self.more)
