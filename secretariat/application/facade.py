@@ -58,7 +58,6 @@ if TYPE_CHECKING:
     from secretariat.features.members.service.membership_cards import CardsService, PrintedCards
     from secretariat.features.merge.service import MergeService
     from secretariat.features.newsletter.service import NewsletterService
-    from secretariat.features.objectives.service import ObjectivesService
     from secretariat.features.press.service import PressService
     from secretariat.features.press.service.release_documents import PressDocumentsService
     from secretariat.features.privacy.service import PrivacyService
@@ -142,7 +141,6 @@ class Application:
         on_sent="features.mail.mail_merge_and_queueing:on_mailing_sent",
     )
     newsletter: NewsletterService = lazy_service("features.newsletter.service:NewsletterService")
-    objectives: ObjectivesService = lazy_service("features.objectives.service:ObjectivesService")
     projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
     charters: ChartersService = lazy_service("features.charters.service:ChartersService")
     charter_documents: CharterDocumentsService = lazy_service(

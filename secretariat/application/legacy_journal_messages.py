@@ -5,9 +5,13 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 
 RETIRED_MESSAGES = (
+    N_("Action “{name}” changed"),
+    N_("Action “{name}” recorded"),
+    N_("Action “{name}” removed"),
     N_("Consent of {name} withdrawn"),
     N_("Domain {name} removed"),
     N_("Domain {name} renamed"),
+    N_("Objective “{title}” recorded"),
     N_("Resolution {number} withdrawn"),
     N_("Resolution {number}: unanimous"),
     N_("Resolution “{title}” moved"),

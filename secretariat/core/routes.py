@@ -37,6 +37,10 @@ class MyTasksRoute(HomeRoute):
     """Show all tasks of the current user."""
 
 
+class AllTasksRoute(HomeRoute):
+    """Show everybody's tasks, grouped by objective."""
+
+
 @dataclass(frozen=True)
 class NewTaskRoute(HomeRoute):
     """Start a task without a member, prefilled with ``text``."""
@@ -599,20 +603,3 @@ class RequestProjectNewsRoute(ComposerRoute):
     """Compose the yearly progress request, for one project or for all whose update is due."""
 
     project_id: int | None = None
-
-
-@dataclass(frozen=True)
-class ObjectivesRoute(Route):
-    """List the objectives' actions, optionally only the late ones, or with one objective or action selected."""
-
-    only_late: bool = False
-    objective_id: int | None = None
-    action_id: int | None = None
-
-
-class NewObjectiveActionRoute(ObjectivesRoute):
-    """Open the form for a new action."""
-
-
-class PrintObjectivesRoute(ObjectivesRoute):
-    """Print the progress of the objectives for the assembly."""

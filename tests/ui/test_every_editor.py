@@ -61,7 +61,6 @@ import secretariat.features.members.ui.category_and_college_settings
 import secretariat.features.members.ui.custom_field_settings
 import secretariat.features.newsletter.ui.block_editor
 import secretariat.features.newsletter.ui.tenders_block
-import secretariat.features.objectives.ui.objective_and_action_forms
 import secretariat.features.press.ui.page
 import secretariat.features.privacy.ui.gdpr_request_dialog
 import secretariat.features.privacy.ui.retention_periods
@@ -161,7 +160,6 @@ from secretariat.features.members.models import Category, College, Contact, Cust
 from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.models import Tender
-from secretariat.features.objectives.models import Action
 from secretariat.features.press.models import PressContact
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
@@ -522,14 +520,6 @@ EDITORS = (
         typed="title",
         other="call_title",
         opener=project_forms.edit_project,
-    ),
-    Edited(
-        form_source=secretariat.features.objectives.ui.objective_and_action_forms,
-        tab="objectives",
-        kind=Action,
-        typed="name",
-        other="standing",
-        opener=project_forms.edit_action,
     ),
     Edited(
         form_source=secretariat.features.committees.ui.committee_and_mandate_editors,

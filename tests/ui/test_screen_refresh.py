@@ -127,7 +127,6 @@ def _today(app: Application) -> date:
 # No action above concerns them.
 UNTOUCHED = {
     "projects",
-    "objectives",  # test_projects_page.py
     "press releases",
     "press contacts",
     "press coverage",  # test_charters_and_press.py

@@ -94,7 +94,7 @@ _COUNTS = {
     "trainings": "count(*) FROM held WHERE kind = 'training'",
     "letters": """count(DISTINCT about_id) FROM mailing JOIN message ON mailing_id = mailing.id
         WHERE kind = 'newsletter' AND sent_on BETWEEN :first AND :last""",
-    "actions": "count(*) FROM action WHERE state = 'done' AND closed_on BETWEEN :first AND :last",
+    "actions": "count(*) FROM task WHERE term > '' AND NOT is_dropped AND date(done_at) BETWEEN :first AND :last",
     "helped": """count(DISTINCT party_id) FROM note JOIN party ON party.id = party_id
         WHERE note.kind = 'appointment' AND party.kind != 'person' AND date(at) BETWEEN :first AND :last""",
     "budget": "sum(paid) FROM expense WHERE year = :year",

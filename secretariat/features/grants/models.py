@@ -32,7 +32,7 @@ class Grant(Record):
     __tablename__ = "subsidy"
 
     funder_id: Mapped[int] = mapped_column(ForeignKey("funder.id"), index=True)
-    action_id: Mapped[int] = mapped_column(ForeignKey("action.id"), index=True)
+    action_id: Mapped[int] = mapped_column(ForeignKey("task.id"), index=True)
     aid: Mapped[AidType] = mapped_column(EnumType(AidType), default=AidType.MONEY)
     year_from: Mapped[int]
     year_to: Mapped[int]
@@ -81,7 +81,7 @@ class ExpenseShare(Record):
     __extra__ = (UniqueConstraint("expense_id", "action_id"),)
 
     expense_id: Mapped[int] = mapped_column(ForeignKey("expense.id"))
-    action_id: Mapped[int] = mapped_column(ForeignKey("action.id"), index=True)
+    action_id: Mapped[int] = mapped_column(ForeignKey("task.id"), index=True)
     percent: Mapped[int]
     planned: Mapped[Decimal | None] = mapped_column(Cents, default=None)
 

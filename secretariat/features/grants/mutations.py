@@ -6,7 +6,6 @@ import re
 from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
-from typing import TypeVar
 
 from sqlalchemy import select
 
@@ -20,9 +19,9 @@ from secretariat.features.grants import queries
 from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantStep
 from secretariat.features.grants.rows import GrantBankLine, GrantRow, GrantStepRow
 from secretariat.features.grants.rules import GrantStepKind
-from secretariat.features.objectives.models import Action
+from secretariat.features.tasks.models import Task
+from secretariat.features.tasks.rules import TaskTerm
 
-NamedModel = TypeVar("NamedModel", Funder, Action)
 _SAME_PAYMENT_DAYS = 15  # largest gap between a payment entered by hand and its bank line
 _AMBIGUOUS_PAYMENT_DAYS = 120  # may be the same payment, dated by its notice, or the next: the user decides
 _FUNDER_TYPE_PATTERNS = tuple(
@@ -39,12 +38,18 @@ _FUNDER_TYPE_PATTERNS = tuple(
 )
 
 
-def get_or_create_by_name(unit: WriteUnit, kind: type[NamedModel], name: str) -> NamedModel:
-    """Return the funder or funded action with this name, compared loosely; create it if missing."""
-    records = unit.session.scalars(select(kind).order_by(kind.id)).all()
-    return next((record for record in records if name_key(record.name) == name_key(name)), None) or unit.add(
-        kind(name=name)
-    )
+def get_or_create_funder(unit: WriteUnit, name: str) -> Funder:
+    """Return the funder with this name, compared loosely; create it if missing."""
+    funders = unit.session.scalars(select(Funder).order_by(Funder.id)).all()
+    namesakes = (funder for funder in funders if name_key(funder.name) == name_key(name))
+    return next(namesakes, None) or unit.add(Funder(name=name))
+
+
+def get_or_create_action(unit: WriteUnit, name: str) -> Task:
+    """Return the task that stands for the funded action with this name, compared loosely; create it if missing."""
+    tasks = unit.session.scalars(select(Task).where(queries.IS_FUNDABLE).order_by(Task.id)).all()
+    namesakes = (task for task in tasks if name_key(task.text) == name_key(name))
+    return next(namesakes, None) or unit.add(Task(text=name, term=TaskTerm.SHORT, author=unit.actor))
 
 
 def check_amounts(unit: WriteUnit, command: object, *fields: str) -> None:

@@ -12,7 +12,7 @@ from secretariat.cli.command_context import (
     parse_positive_int,
     parse_year_argument,
 )
-from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.cli.console import echo, echo_json, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date, format_short_date
@@ -44,8 +44,6 @@ def add_commands(commands: Any) -> None:
     add("issue", issue_attestations, _("number the attestations of a meeting")).add_argument(
         "meeting", metavar="REFERENCE"
     )
-    actions = add("actions", list_actions, _("the actions of the objectives; with a file, the page of the assembly"))
-    actions.add_argument("file", nargs="?", metavar="FILE.pdf")
 
 
 def list_projects(context: CommandContext, arguments: Any) -> None:
@@ -182,36 +180,6 @@ def print_grid(context: CommandContext, arguments: Any) -> None:
     target = check_document_path(arguments.file, ending=".pdf")
     context.app.projects.print_grid(_load_project(context, arguments.id).id, target)
     echo_saved(target, as_json=arguments.json)
-
-
-def list_actions(context: CommandContext, arguments: Any) -> None:
-    """Print the actions of the association's objectives, or write them as a PDF if a file is given."""
-    from secretariat.features.objectives.text import format_action_state
-
-    if arguments.file:
-        target = check_document_path(arguments.file, ending=".pdf")
-        context.app.objectives.write_progress_report(target)
-        echo_saved(target, as_json=arguments.json)
-        return
-    rows = context.app.objectives.plan().actions
-    if arguments.json:
-        echo_json_rows(rows, "id name objective horizon responsible due_on state late=is_late closed_on standing")
-    elif not rows:
-        echo(_("No action yet"))
-    else:
-        echo_table(
-            (_("Objective"), _("Name"), _("In charge"), _("By when"), _("State")),
-            [
-                (
-                    row.objective,
-                    row.name,
-                    row.responsible,
-                    row.due_on and format_short_date(row.due_on),
-                    format_action_state(row),
-                )
-                for row in rows
-            ],
-        )
 
 
 def _load_project(context: CommandContext, project_id: int) -> ProjectRow:

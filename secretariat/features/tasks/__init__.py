@@ -1,4 +1,4 @@
-"""Manage the notes, tasks and files attached to members."""
+"""Manage tasks and their objectives, and the notes and files attached to members."""
 
 from secretariat.core.registry import Feature
 

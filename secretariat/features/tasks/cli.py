@@ -10,8 +10,9 @@ from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.cli.dues import find_member_id
-from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS
+from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, TaskTerm
 
 
 def add_commands(commands: Any) -> None:
@@ -20,6 +21,8 @@ def add_commands(commands: Any) -> None:
     list_parser.add_argument("--all", action="store_true", help=_("those of colleagues too"))
     list_parser.add_argument("--done", action="store_true", help=_("those that are done instead"))
     list_parser.add_argument("--member", default="", metavar="NUMBER")
+    list_parser.add_argument("--objective", default="", metavar="TITLE")
+    list_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
     tasks = list_parser.add_subparsers(dest="action")
     add_parser = add_command(
         tasks, "add", add_task, _("add a task; a day that its words name is its own"), has_json=True
@@ -28,6 +31,8 @@ def add_commands(commands: Any) -> None:
     add_parser.add_argument("--member", default="", metavar="NUMBER")
     add_parser.add_argument("--due", default="", metavar="DATE")
     add_parser.add_argument("--for", dest="assignee", metavar="NAME", help=_("a colleague; empty for everybody"))
+    add_parser.add_argument("--objective", default="", metavar="TITLE")
+    add_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
     for name, run, help_text in (("done", finish_task, _("tick a task")), ("remove", remove_task, _("remove a task"))):
         add_command(tasks, name, run, help_text, has_json=True).add_argument("id", type=parse_positive_int, metavar="N")
 
@@ -55,15 +60,24 @@ def list_tasks(context: CommandContext, arguments: Any) -> None:
     all_tasks = app.notes.tasks(
         find_member_id(app, arguments.member) if arguments.member else None, done=arguments.done
     )
-    rows = [row for row in all_tasks if arguments.all or row.is_assigned_to(app.store.actor)]
+    rows = [
+        row
+        for row in all_tasks
+        if (arguments.all or row.is_assigned_to(app.store.actor))
+        and name_key(arguments.objective) in name_key(row.objective)
+        and arguments.term in (None, row.term)
+    ]
     if arguments.json:
-        echo_json_rows(rows, "id text member=party due_on assignee author done_at")
+        echo_json_rows(rows, "id text member=party due_on assignee author done_at objective term state progress")
     elif not rows:
         echo(_("No task."))
     else:
         echo_table(
-            (_("No."), _("By when"), _("Task"), _("Member"), _("For whom")),
-            [(row.id, row.due_on and format_short_date(row.due_on), row.text, row.party, row.assignee) for row in rows],
+            (_("No."), _("By when"), _("Task"), _("Member"), _("For whom"), _("Objective")),
+            [
+                (row.id, row.due_on and format_short_date(row.due_on), row.text, row.party, row.assignee, row.objective)
+                for row in rows
+            ],
         )
 
 
@@ -83,6 +97,8 @@ def add_task(context: CommandContext, arguments: Any) -> None:
             text=text,
             due_on=due_on,
             assignee=app.store.actor if arguments.assignee is None else arguments.assignee,
+            objective=arguments.objective,
+            term=arguments.term,
         )
     )
     if arguments.json:

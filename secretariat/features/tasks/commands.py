@@ -7,12 +7,15 @@ from datetime import date
 
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.tasks.rules import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind
+from secretariat.features.tasks.rules import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind, TaskState, TaskTerm
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveTask:
-    """Add a task, or update the task ``id``. An empty ``assignee`` means everybody."""
+    """Add a task, or update the task ``id``. An empty ``assignee`` means everybody.
+
+    ``objective`` is a title; an unknown one creates the objective. A ``state`` of None leaves the state as it is.
+    """
 
     id: int | None = None
     version: int | None = None
@@ -20,16 +23,40 @@ class SaveTask:
     text: str
     due_on: date | None = None
     assignee: str = ""
+    objective: str = ""
+    term: TaskTerm | None = None
+    state: TaskState | None = None
+    progress: str = ""
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.collapse_all_spaces()
+        check.collapse_spaces("text", "assignee", "objective")
+        if self.term is not None:
+            check.parse_choice("term", TaskTerm)
+        if self.state is not None:
+            check.parse_choice("state", TaskState)
         check.require("text", N_("Type what there is to do."))
         if len(self.text) > MAX_TASK_LENGTH:
             check.add_error(
                 "text", N_("A task is said in {most} letters: put the rest in a note."), most=MAX_TASK_LENGTH
             )
         check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditObjective:
+    """Change the title or the text of an objective."""
+
+    id: int
+    version: int | None = None
+    title: str
+    details: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("title")
+        check.require("title", N_("Say what the objective is."))
         check.finish()
 
 

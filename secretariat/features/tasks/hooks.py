@@ -51,3 +51,10 @@ def _create_demo_notes(demo: DemoContext) -> None:
     from secretariat.features.tasks.demo import create_demo_notes
 
     create_demo_notes(demo.app, demo.people, demo.today)
+
+
+@DEMO_STEPS.implement(FEATURE, order=82)
+def _create_demo_objectives(demo: DemoContext) -> None:
+    from secretariat.features.tasks.demo import create_demo_objectives
+
+    create_demo_objectives(demo.app, demo.board.people, demo.today)

@@ -1,4 +1,4 @@
-"""Define the tables of notes, tasks and files attached to parties."""
+"""Define the tables of tasks and objectives, and of the notes and files attached to parties."""
 
 from datetime import date, datetime
 
@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.features.members.models import DELETE_WITH_PARTY
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
 
 
 class Note(Record):
@@ -31,8 +31,20 @@ class Note(Record):
     is_pinned: Mapped[bool] = mapped_column(default=False)
 
 
+class Objective(Record):
+    """Store a goal of the association, which groups tasks."""
+
+    __tablename__ = "objective"
+
+    title: Mapped[str]
+    details: Mapped[str] = mapped_column(Text, default="")
+
+
 class Task(Record):
-    """Store a to-do item, optionally about a party. An empty ``assignee`` means everybody."""
+    """Store a to-do item, optionally about a party. An empty ``assignee`` means everybody.
+
+    ``done_at`` is when it was closed, as done or as dropped. ``progress`` is a note written on ``progress_on``.
+    """
 
     __tablename__ = "task"
 
@@ -45,6 +57,18 @@ class Task(Record):
     author: Mapped[str] = mapped_column(default="")
     assignee: Mapped[str] = mapped_column(default="")
     done_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    objective_id: Mapped[int | None] = mapped_column(ForeignKey("objective.id"), index=True, default=None)
+    term: Mapped[TaskTerm | None] = mapped_column(EnumType(TaskTerm), default=None)
+    progress: Mapped[str] = mapped_column(Text, default="")
+    progress_on: Mapped[date | None] = mapped_column(default=None)
+    is_started: Mapped[bool] = mapped_column(default=False)
+    is_dropped: Mapped[bool] = mapped_column(default=False)
+
+    @property
+    def state(self) -> TaskState:
+        if self.done_at is not None:
+            return TaskState.DROPPED if self.is_dropped else TaskState.DONE
+        return TaskState.IN_PROGRESS if self.is_started else TaskState.TO_DO
 
 
 class PartyFile(Record):

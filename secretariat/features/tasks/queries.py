@@ -10,8 +10,8 @@ from secretariat.core.text_normalization import NamesakeGroups, normalize
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_entry
 from secretariat.features.members.models import Party
-from secretariat.features.tasks.models import Note, PartyFile, Task
-from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow, TaskRow
+from secretariat.features.tasks.models import Note, Objective, PartyFile, Task
+from secretariat.features.tasks.rows import ObjectiveRow, PartyFileRow, PartyNoteRow, TaskRow
 
 _RECENT_JOURNAL_ENTRIES = 5_000  # only the authors of this many latest actions are suggested as colleagues
 
@@ -32,12 +32,18 @@ def load_party_notes(session: Session, party_id: int) -> tuple[PartyNoteRow, ...
 
 def load_tasks(session: Session, party_id: int | None = None, *, done: bool = False) -> tuple[TaskRow, ...]:
     """Load the open (or ``done``) tasks of one party or of all, by due date, undated ones last."""
-    query = select(Task, Party.name).outerjoin(Party, Party.id == Task.party_id)
+    query = select(Task, Party.name, Objective.title).select_from(Task).outerjoin(Party).outerjoin(Objective)
     query = query.where(Task.done_at.is_not(None) if done else Task.done_at.is_(None))
     if party_id is not None:
         query = query.where(Task.party_id == party_id)
     rows = session.execute(query.order_by(Task.due_on.is_(None), Task.due_on, Task.id))
-    return tuple(copy_fields(TaskRow, task, party=name or "") for task, name in rows)
+    return tuple(copy_fields(TaskRow, task, party=name or "", objective=title or "") for task, name, title in rows)
+
+
+def load_objectives(session: Session) -> tuple[ObjectiveRow, ...]:
+    """Load the objectives, oldest first."""
+    objectives = session.scalars(select(Objective).order_by(Objective.id))
+    return tuple(copy_fields(ObjectiveRow, objective) for objective in objectives)
 
 
 def load_party_files(session: Session, party_id: int) -> tuple[PartyFileRow, ...]:

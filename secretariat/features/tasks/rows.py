@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.core.text_normalization import is_same_name
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,7 +29,7 @@ class PartyNoteRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskRow:
-    """Hold a task; ``party`` is the name of ``party_id``, or empty."""
+    """Hold a task; ``party`` and ``objective`` are the names of ``party_id`` and ``objective_id``, or empty."""
 
     id: int
     version: int
@@ -40,10 +40,29 @@ class TaskRow:
     author: str
     assignee: str
     done_at: datetime | None
+    objective_id: int | None
+    objective: str
+    term: TaskTerm | None
+    state: TaskState
+    progress: str
+    progress_on: date | None
 
     def is_assigned_to(self, name: str) -> bool:
-        """Return whether the task is assigned to this person or to everybody."""
-        return not self.assignee.strip() or is_same_name(self.assignee, name)
+        """Return whether the task is assigned to this person or to everybody.
+
+        A task with a term but no assignee or due date is only a plan, and is on nobody's list.
+        """
+        if self.assignee.strip():
+            return is_same_name(self.assignee, name)
+        return self.term is None or self.due_on is not None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectiveRow:
+    id: int
+    version: int
+    title: str
+    details: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

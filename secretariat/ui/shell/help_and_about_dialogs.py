@@ -34,7 +34,6 @@ PAGES = (
     ("sitting", N_("Holding a sitting"), "vote"),
     ("register", N_("Minutes and decisions"), "sign"),
     ("projects", N_("Labelled projects"), "tag"),
-    ("objectives", N_("Objectives and actions"), "compass"),
     ("writing", N_("Write"), "edit"),
     ("mail", N_("Mail"), "mail"),
     ("settings", N_("Settings and statutes"), "settings"),

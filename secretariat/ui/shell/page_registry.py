@@ -23,7 +23,6 @@ from secretariat.core.routes import (
     MailRoute,
     MeetingsRoute,
     MembersRoute,
-    ObjectivesRoute,
     ProjectsRoute,
     Route,
     YearReportRoute,
@@ -112,14 +111,6 @@ PAGES_WITHOUT_TAB = (
         label=N_("Labelled projects"),
         icon="tag",
         page="secretariat.features.projects.ui.page:ProjectsPage",
-        parent_tab="meetings",
-    ),
-    PageSpec(
-        key="objectives",
-        route_type=ObjectivesRoute,
-        label=N_("Objectives and actions"),
-        icon="compass",
-        page="secretariat.features.objectives.ui.page:ObjectivesPage",
         parent_tab="meetings",
     ),
     PageSpec(

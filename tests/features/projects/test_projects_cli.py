@@ -28,6 +28,3 @@ def test_projects_are_listed_shown_and_printed(run: Run, demo: Path, tmp_path: P
     assert projects("grid", port["id"], target).code == 0
     assert "projects" in projects("show", 999).err
     assert json.loads(projects("dates", "2027-06-15", "--json").out)["committee_on"] == "2027-06-04"
-    assert {row["horizon"] for row in json.loads(projects("actions", "--json").out)} == {"short", "medium", "long"}
-    assert projects("actions", target).code == 0
-    assert "Annuaire des compétences" in " ".join(extract_pdf_text(target.read_bytes()).split())

@@ -28,3 +28,11 @@ def test_a_note_makes_its_task_and_stands_in_the_journal_with_a_file(run: Run, d
     (tmp_path / "plan.pdf").write_bytes(b"%PDF")
     assert json.loads(notes("keep", "0001", tmp_path / "plan.pdf", "--json").out) == {"kept": 1}
     assert {"plan.pdf", "Appel"} <= {entry["title"] for entry in json.loads(notes("journal", "0001", "--json").out)}
+
+
+def test_tasks_are_added_to_an_objective_and_listed_by_objective_or_term(run: Run, demo: Path) -> None:
+    tasks = partial(run, "--db", demo, "tasks")
+    assert tasks("add", "Trouver un local", "--objective", "Déménager", "--term", "long").code == 0
+    (task,) = json.loads(tasks("--objective", "demenager", "--json").out)
+    assert (task["text"], task["objective"], task["term"]) == ("Trouver un local", "Déménager", "long")
+    assert {task["term"] for task in json.loads(tasks("--all", "--term", "medium", "--json").out)} == {"medium"}

@@ -99,13 +99,16 @@ from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
-from secretariat.features.objectives.ui.objective_and_action_forms import edit_action, edit_objective
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
 from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
-from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_note_dialog, open_task_dialog
+from secretariat.features.tasks.ui.shared.task_and_note_dialogs import (
+    open_note_dialog,
+    open_objective_dialog,
+    open_task_dialog,
+)
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
 from secretariat.ui.kit.settings_card import RecordEditCard
@@ -406,6 +409,10 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (BulkEditDialog._build_form, of_many),
     ],
     "members, notes": [
+        (
+            open_objective_dialog,
+            lambda window: open_objective_dialog(get_members_page(window), window.context.opened.notes.objectives()[0]),
+        ),
         (open_task_dialog, lambda window: open_task_editor(get_members_page(window), party=(company(window).id, ""))),
         (open_note_dialog, a_note),
     ],
@@ -473,10 +480,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, rate": [(RateEditor, lambda window: call_on_committees_view(window, lambda view: view._open_rate()))],
     "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
     "projects": list(projects.FORMS.items()),
-    "objectives": [
-        (edit_objective, projects.open_new_objective),
-        (edit_action, lambda window: window.new_record()),
-    ],
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (

@@ -1,11 +1,10 @@
-"""Open the project and objective forms in the demo association."""
+"""Open the project forms in the demo association."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from secretariat.core.routes import ObjectivesRoute, ProjectRoute
-from secretariat.features.objectives.ui.page import ObjectivesPage
+from secretariat.core.routes import ProjectRoute
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
@@ -24,14 +23,6 @@ def show_project(window: MainWindow, title_part: str) -> ProjectsPage:
     return page
 
 
-def show_objectives(window: MainWindow) -> ObjectivesPage:
-    window.go_to(ObjectivesRoute())
-    settle(window)
-    page = window.current_page()
-    assert isinstance(page, ObjectivesPage)
-    return page
-
-
 def _make_opener(begins: str, ask: ProjectPageAction) -> Callable[[MainWindow], None]:
     return lambda window: show_project(window, begins).run_project_action(ask)
 
@@ -45,19 +36,8 @@ FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
 """Those that take anything; the others are in ``rare_ways``."""
 
 
-def open_new_objective(window: MainWindow) -> None:
-    show_objectives(window).edit_objective(None)
-
-
 def edit_project(window: MainWindow) -> int:
     page = show_project(window, "Données")
     page.edit_record()
     assert page.view.project is not None
     return page.view.project.id
-
-
-def edit_action(window: MainWindow) -> int:
-    page = show_objectives(window)
-    row = min(page.table.shown_rows(), key=lambda row: row.id)
-    page.table.activated_row.emit(row)
-    return int(row.id)

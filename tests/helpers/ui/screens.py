@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.routes import (
     AccountingRoute,
+    AllTasksRoute,
     BankLinesRoute,
     ChartersRoute,
     CommitteeRoute,
@@ -30,7 +31,6 @@ from secretariat.core.routes import (
     MinuteBookRoute,
     NewDepositSlipRoute,
     NewsletterRoute,
-    ObjectivesRoute,
     PressRoute,
     ProjectsRoute,
     SendConvocationRoute,
@@ -154,7 +154,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "seals": lambda window: window.go_to(MinuteBookRoute()),
     "signed minutes": _open_signed_minutes,
     "projects": lambda window: window.go_to(ProjectsRoute()),
-    "objectives": lambda window: window.go_to(ObjectivesRoute()),
+    "tasks by objective": lambda window: window.go_to(AllTasksRoute()),
     "club": lambda window: window.go_to(CommitteeRoute()),
     "record": _open_member_record,
     "report": _open_report,

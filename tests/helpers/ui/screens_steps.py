@@ -16,7 +16,7 @@ from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.shell.settings.dialog import SECTIONS, SettingsDialog
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
-from tests.helpers.ui.project_forms import show_objectives, show_project
+from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.screens import live_meeting, personal_data, search
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import preview_shown, settle
@@ -163,7 +163,7 @@ def charters_and_press(window: MainWindow) -> Iterator[None]:
     close_dialogs(window)
 
 
-def projects_and_objectives(window: MainWindow) -> Iterator[None]:
+def project_steps(window: MainWindow) -> Iterator[None]:
     for begins, ask in (
         ("Traçabilité", ProjectPageAction.NEWS),
         ("Réemploi", ProjectPageAction.MARKS),
@@ -175,16 +175,12 @@ def projects_and_objectives(window: MainWindow) -> Iterator[None]:
         yield
     page.edit_rules()
     yield
-    shown = show_objectives(window)
-    yield
-    shown.new_record()
-    yield
 
 
 WALKS = (
     tabs,
     charters_and_press,
-    projects_and_objectives,
+    project_steps,
     meeting,
     statutes,
     live_meeting,

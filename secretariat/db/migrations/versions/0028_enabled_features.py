@@ -17,7 +17,8 @@ _DATA = {
     "evoting": ("online_vote",),
     "grants": ("subsidy", "expense"),
     "invoices": ("invoice",),
-    "mobile_checkin": (),
+    # A phone is journaled as « Téléphone 2 », at a workstation whose name ends the same way.
+    "mobile_checkin": ("journal_entry WHERE actor LIKE 'T_l_phone%' AND seat LIKE '% ' || actor",),
     "newsletter": ("issue", "tender"),
     "press": ("press_contact", "press_release", "press_coverage"),
     "projects": ("project",),

@@ -23,7 +23,6 @@ from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.newsletter.rows import IssueDetail
-from secretariat.features.objectives.rows import ActionRow
 from secretariat.features.privacy import rows as privacy_rows
 from secretariat.features.projects.rows import ProjectRow
 
@@ -150,7 +149,6 @@ class DashboardContext:
     drafts: tuple[MeetingDetail, ...] = ()
     plans: tuple[MeetingPlan, ...] = ()
     projects: tuple[ProjectRow, ...] = ()
-    late_actions: tuple[ActionRow, ...] = ()
     late_decisions: tuple[DecisionRow, ...] = ()
     to_declare: PendingDeclaration | None = None
     recipient_counts: dict[int, int]

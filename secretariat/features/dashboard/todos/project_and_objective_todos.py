@@ -1,4 +1,4 @@
-"""Build the dashboard items for label projects and for late actions of the objectives."""
+"""Build the dashboard items for label projects."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.routes import ObjectivesRoute, ProjectRoute, RequestProjectNewsRoute
+from secretariat.core.routes import ProjectRoute, RequestProjectNewsRoute
 from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
@@ -23,7 +23,7 @@ _TITLE_BY_STAGE = {
 
 
 def iter_project_todos(context: DashboardContext) -> Iterable[TodoItem]:
-    """Yield to-do items for project reviews, opinions to notify, follow-ups and late actions.
+    """Yield to-do items for project reviews, opinions to notify and follow-ups.
 
     A review appears from a week before its deadline until the call for projects closes.
     """
@@ -58,17 +58,6 @@ def iter_project_todos(context: DashboardContext) -> Iterable[TodoItem]:
             detail=_summarize_titles([row.title for row in to_follow_up]),
             verb=_("Write"),
             route=RequestProjectNewsRoute(),
-        )
-    if late := context.late_actions:
-        yield TodoItem(
-            key="late-actions",
-            urgency=Urgency.WEEK,
-            icon="compass",
-            tone="warn",
-            title=ngettext("{count} action is late", "{count} actions are late", len(late)),
-            detail=_summarize_titles([action.name for action in late]),
-            verb=_("See"),
-            route=ObjectivesRoute(only_late=True),
         )
 
 

@@ -15,6 +15,7 @@ from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.core.routes import (
+    AllTasksRoute,
     EventsRoute,
     HistoryRoute,
     MyTasksRoute,
@@ -34,8 +35,8 @@ from secretariat.features.dashboard.ui.todo_card import TodoCard
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
-from secretariat.features.tasks.rows import TaskRow
-from secretariat.features.tasks.ui.shared.task_list import TasksCard, edit_focused_task, open_task_editor
+from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
+from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -66,7 +67,6 @@ class DashboardLoader:
         self._load_meetings()
         self._context_fields |= {
             "projects": self._app.projects.projects(),
-            "late_actions": self._app.objectives.late_actions(),
         }
         self._load_members()
         self._load_dues()
@@ -204,11 +204,10 @@ _CHANGE_COUNT = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _HomePageData:
-    """Hold the result of one refresh: the dashboard, latest history entries, tasks and backup status."""
+    """Hold the result of one refresh: the dashboard, latest history entries and backup status."""
 
     dashboard: DashboardDetail
     changes: tuple[Any, ...]
-    tasks: tuple[TaskRow, ...]
     zone: ZoneInfo
     backups: BackupStatus | None
 
@@ -282,8 +281,9 @@ class HomePage(Page):
         """Show all the user's tasks or open the new task editor, depending on the route."""
         match route:
             case MyTasksRoute():
-                self.tasks.new.setFocus()
-                self._live.call_when_loaded(lambda: self.tasks.list.show_all(first=0))
+                self.tasks.expand("mine")
+            case AllTasksRoute():
+                self.tasks.expand("all", "objective")
             case NewTaskRoute(text):
                 open_task_editor(self, text=text)
 
@@ -299,14 +299,11 @@ class HomePage(Page):
         loader = DashboardLoader(app, settings)
         dashboard = loader.load()
         changes = tuple(app.history(limit=_CHANGE_COUNT))
-        return _HomePageData(
-            dashboard=dashboard, changes=changes, tasks=app.notes.tasks(), zone=app.zone, backups=loader.backups
-        )
+        return _HomePageData(dashboard=dashboard, changes=changes, zone=app.zone, backups=loader.backups)
 
     def _show(self, data: _HomePageData) -> None:
         dashboard, self._backups = data.dashboard, data.backups
         self._show_greeting(dashboard.today)
-        self.tasks.show_tasks(data.tasks)
         self.today.show_items(dashboard.lines)
         self.figures.show_detail(dashboard)
         self.dates.show_dates(dashboard.dates)

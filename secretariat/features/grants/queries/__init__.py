@@ -16,7 +16,7 @@ from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
 from secretariat.features.bank.models import BankLine, BankMatch
 from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
-from secretariat.features.grants.models import Expense, Funder, Grant, GrantStep
+from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantStep
 from secretariat.features.grants.rows import (
     GrantBankLine,
     GrantDeadline,
@@ -28,7 +28,14 @@ from secretariat.features.grants.rows import (
     sum_optional_amounts,
 )
 from secretariat.features.grants.rules import AHEAD_DAYS, GrantStatus, shares_and_funding_limits
-from secretariat.features.objectives.models import Action
+from secretariat.features.tasks.models import Task
+
+IS_FUNDABLE = Task.party_id.is_(None) & (
+    Task.term.is_not(None)
+    | Task.objective_id.is_not(None)
+    | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id)))
+)
+"""Selects the tasks that a grant may fund. A task about a member is left out, because it is erased with the member."""
 
 
 def load_grant_currency(session: Session) -> Currency:
@@ -63,7 +70,7 @@ def load_grant_bank_lines(session: Session) -> dict[int, GrantBankLine]:
 
 def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     """Load all grants: those with a report due, then running ones, then closed ones (latest first)."""
-    query = select(Grant, Funder.name, Action.name).select_from(Grant).join(Funder).join(Action)
+    query = select(Grant, Funder.name, Task.text).select_from(Grant).join(Funder).join(Task)
     if not (records := session.execute(query).all()):
         return ()
     steps, grant_currency = _load_steps(session), load_grant_currency(session)
@@ -192,7 +199,7 @@ def load_grants_overview(session: Session, today: date) -> GrantsOverview:
         totals=tuple(compute_grant_year_total(session, rows, total_year) for total_year in (year - 1, year)),
         unlinked_lines=load_unlinked_grant_lines(session),
         funders=tuple(sorted({row.funder for row in rows}, key=normalize)),
-        actions=tuple(sorted(set(session.scalars(select(Action.name))), key=normalize)),
+        actions=tuple(sorted(set(session.scalars(select(Task.text).where(IS_FUNDABLE))), key=normalize)),
         year=year,
         currency=load_grant_currency(session),
     )

@@ -33,7 +33,7 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.objectives.models import Action
+from secretariat.features.tasks.models import Task
 
 _CARRIED_OVER_KEYS = frozenset(
     question.key for questions in QUESTIONS.values() for question in questions if question.is_lasting
@@ -89,7 +89,7 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
 def _load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, ...], tuple[GrantExpenseRow, ...]]:
     """Load the expenses of a grant's years as (those that its action has a share of, the others)."""
     within = Expense.year.between(row.year_from, row.year_to)
-    query = select(ExpenseShare, Action.name).select_from(ExpenseShare).join(Action).join(Expense).where(within)
+    query = select(ExpenseShare, Task.text).select_from(ExpenseShare).join(Task).join(Expense).where(within)
     by_expense = defaultdict(list)
     for share, name in session.execute(query.order_by(ExpenseShare.id)):
         by_expense[share.expense_id].append((share, name))

@@ -19,12 +19,13 @@ from secretariat.features.grants.commands import (
     SaveGrantInstalment,
     SetGrantStepDates,
 )
-from secretariat.features.grants.models import Funder, Grant, GrantFile, GrantStep
+from secretariat.features.grants.models import Grant, GrantFile, GrantStep
 from secretariat.features.grants.mutations import (
     check_amounts,
     check_not_duplicate_instalment,
     copy_expense_shares,
-    get_or_create_by_name,
+    get_or_create_action,
+    get_or_create_funder,
 )
 from secretariat.features.grants.queries import grant_details
 from secretariat.features.grants.rows import GrantDeadline, GrantDetail, GrantRow, GrantsOverview, GrantStepRow
@@ -32,7 +33,6 @@ from secretariat.features.grants.rules import AHEAD_DAYS, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import QUESTIONS
 from secretariat.features.grants.service.dossier_files_and_answers import GrantDossierActions
 from secretariat.features.grants.service.expenses import ExpenseActions
-from secretariat.features.objectives.models import Action
 
 
 class GrantsService(GrantDossierActions, ExpenseActions):
@@ -71,8 +71,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 Grant,
                 command.id,
                 command,
-                funder_id=get_or_create_by_name(unit, Funder, command.funder).id,
-                action_id=get_or_create_by_name(unit, Action, command.action).id,
+                funder_id=get_or_create_funder(unit, command.funder).id,
+                action_id=get_or_create_action(unit, command.action).id,
                 year_to=command.year_to or command.year_from,
             )
             unit.label(N_("Subsidy “{title}” recorded"), title=self._load_row(unit, saved.id).title)

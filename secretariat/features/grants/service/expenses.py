@@ -15,10 +15,13 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.grants.commands import SaveGrantExpense
 from secretariat.features.grants.models import Expense, ExpenseShare, Grant, GrantFile
-from secretariat.features.grants.mutations import check_amounts, copy_expense_shares, get_or_create_by_name
+from secretariat.features.grants.mutations import (
+    check_amounts,
+    copy_expense_shares,
+    get_or_create_action,
+)
 from secretariat.features.grants.rules import ExpenseCategory
 from secretariat.features.grants.service.base_service import GrantServiceBase
-from secretariat.features.objectives.models import Action
 
 _MAX_LISTED = 3
 
@@ -48,7 +51,7 @@ class ExpenseActions(GrantServiceBase):
             percents = {
                 row.action_id
                 if name_key(name) == name_key(row.action)
-                else get_or_create_by_name(unit, Action, name).id: percent
+                else get_or_create_action(unit, name).id: percent
                 for name, percent in command.shares
             }
             if row.action_id not in percents:

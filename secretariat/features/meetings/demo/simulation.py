@@ -40,9 +40,12 @@ from secretariat.features.meetings.voting.commands import RecordCounts, RecordRo
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.members.rules import Channel
-from secretariat.features.objectives.demo import OBJECTIVES_NOTE
 
 SECRETARY = "Camille Morel"
+_OBJECTIVES_NOTE = (
+    "Le rapport moral soumet au vote trois objectifs\u00a0: faire travailler les adhérents ensemble, aider les"
+    " entreprises à grandir et à recruter, rendre la filière plus sobre."
+)
 _ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
 
 
@@ -143,7 +146,7 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
             at=meeting.time_at(18, 35),
         )
     )
-    for text in (*ASSEMBLY_NOTES, OBJECTIVES_NOTE):
+    for text in (*ASSEMBLY_NOTES, _OBJECTIVES_NOTE):
         services.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=text))
     meeting.check_in(late, meeting.time_at(18, 44))
     dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))

@@ -18,7 +18,6 @@ from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionState
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.objectives.rows import ActionRow
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -171,8 +170,8 @@ def _format_due_date(row: DecisionRow) -> str:
     return format_short_date(row.due_on) if row.due_on is not None else "—"
 
 
-def get_decision_state_style(row: DecisionRow | ActionRow) -> tuple[str, str, str]:
-    """Return ``(label, tone, sign)`` for the state pill of a decision or action."""
+def get_decision_state_style(row: DecisionRow) -> tuple[str, str, str]:
+    """Return ``(label, tone, sign)`` for the state pill of a decision."""
     if row.is_late:
         return _("Late"), "bad", "act"
     return _(STATE_LABELS[row.state]), *_STATE_STYLES[row.state]

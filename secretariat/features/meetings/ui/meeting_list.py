@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledIte
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
-from secretariat.core.routes import ObjectivesRoute, ProjectsRoute
+from secretariat.core.routes import ProjectsRoute
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
@@ -166,7 +166,7 @@ class _MeetingListView(QListView):
 
 
 class MeetingList(QFrame):
-    """List the meetings, with links to the committees, decisions, minute book, projects and objectives.
+    """List the meetings, with links to the committees, decisions, minute book and projects.
 
     ``chosen`` emits the meeting to show, or None if the list is empty. ``clicked`` also fires for the current meeting.
     """
@@ -228,16 +228,10 @@ class MeetingList(QFrame):
         self.projects = button(
             _("Projects"), "link", on=lambda: self.route_requested.emit(ProjectsRoute()), tip=_("Labelled projects")
         )
-        self.objectives = button(
-            _("Objectives"),
-            "link",
-            on=lambda: self.route_requested.emit(ObjectivesRoute()),
-            tip=_("Objectives and actions"),
-        )
         foot.add(
             row(self.committees, None),
             row(self.decisions, 12, self.minute_book_button, None),
-            row(self.projects, 12, self.objectives, None),
+            row(self.projects, None),
         )
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(top, divider_line(), filters)

@@ -50,7 +50,7 @@ from secretariat.features.member_directory.rows import (
 from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.tasks import queries as notes
 from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow
-from secretariat.features.tasks.rules import NOTE_KIND_STYLES, NoteKind
+from secretariat.features.tasks.rules import NOTE_KIND_STYLES, NoteKind, TaskState
 
 _MAX_DETAIL_LENGTH = 240  # characters; more than a line can show
 
@@ -159,7 +159,9 @@ def _iter_done_task_lines(session: Session, party_id: int, zone: ZoneInfo) -> It
             "check",
             "ok",
             task.text,
-            _join_parts(_("Task done"), _get_first_name(task.assignee)),
+            _join_parts(
+                _("Dropped") if task.state is TaskState.DROPPED else _("Task done"), _get_first_name(task.assignee)
+            ),
             *_to_local_date_time(task.done_at, zone),
             task=task,
         )

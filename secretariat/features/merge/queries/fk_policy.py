@@ -32,7 +32,6 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
-from secretariat.features.objectives.models import Action
 from secretariat.features.privacy.models import DataRequest, RetentionExtension
 from secretariat.features.projects.models import Project, ProjectPartner, Review
 from secretariat.features.tasks.models import Note
@@ -65,7 +64,6 @@ _DECLARED_POLICIES: dict[OnMerge, tuple[Any, ...]] = {
         Contact.person_id,
         PartyMerge.kept_id,
         NonDuplicatePair.one_id,
-        Action.person_id,
         Project.carrier_id,
         ProjectPartner.party_id,
         Review.person_id,

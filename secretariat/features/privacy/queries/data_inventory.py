@@ -39,7 +39,6 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     list_fields_tagged,
 )
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
-from secretariat.features.objectives.models import Action, Objective
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.features.privacy.models import DataRequest, Erasure, Retention, RetentionExtension
 from secretariat.features.privacy.queries.erasure_policy_types import (
@@ -53,7 +52,7 @@ from secretariat.features.privacy.queries.erasure_policy_types import (
 from secretariat.features.projects import models as projects
 from secretariat.features.related_members.models import RelatedMembersSettings
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
-from secretariat.features.tasks.models import Note, PartyFile, Task
+from secretariat.features.tasks.models import Note, Objective, PartyFile, Task
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
@@ -208,6 +207,7 @@ _PEOPLE = (
         (
             kept_column(Task.due_on, _DAY),
             erased_column(Task.text, _TEXT),
+            erased_column(Task.progress, _TEXT),
             erased_column(Task.author),
             erased_column(Task.assignee),
         ),
@@ -635,19 +635,6 @@ _MEETINGS = (
         whose=(MeetingDecision.person_id,),
     ),
     PersonalDataSpec(Objective, N_("Objectives")),
-    PersonalDataSpec(
-        Action,
-        N_("Actions in charge"),
-        (
-            kept_column(Action.name, _NAME),
-            kept_column(Action.due_on, _DAY),
-            kept_column(Action.state, _STATE),
-            pseudonym_column(Action.responsible),
-            kept_column(Action.standing),
-        ),
-        whose=(Action.person_id,),
-        known_by=(Action.responsible,),
-    ),
     PersonalDataSpec(
         projects.Project,
         N_("Labelled projects"),

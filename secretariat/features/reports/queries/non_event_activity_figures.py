@@ -13,11 +13,9 @@ from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.charters.queries import load_signatory_organisations
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.meetings.decisions.rules import DecisionState
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.newsletter.text import NEWSLETTER
-from secretariat.features.objectives.models import Action
 from secretariat.features.press.queries import load_coverage
 from secretariat.features.projects.queries import load_aids_between, load_opinions_between
 from secretariat.features.reports.queries.figure_builders import (
@@ -30,7 +28,7 @@ from secretariat.features.reports.queries.figure_builders import (
 )
 from secretariat.features.reports.rows import FigureSourceLine
 from secretariat.features.reports.rules import SourceLineKind
-from secretariat.features.tasks.models import Note
+from secretariat.features.tasks.models import Note, Task
 from secretariat.features.tasks.rules import NoteKind
 from secretariat.features.volunteering.queries import load_hours_between
 
@@ -49,11 +47,17 @@ def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[Coun
 
 
 def count_actions(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the number of objective actions completed in a period."""
-    query = select(Action.name, Action.id, Action.closed_on).order_by(Action.closed_on, Action.id)
-    rows = context.session.execute(query.where(Action.state == DecisionState.DONE, Action.closed_on.between(*span)))
+    """Yield the number of tasks with an objective or a term that were completed in a period."""
+    zone = ZoneInfo(load_time_zone(context.session))
+    since, until = (datetime.combine(day, time.min, zone) for day in (span.first_on, span.last_on + DAY))
+    query = select(Task.text, Task.id, Task.done_at).where(Task.objective_id.is_not(None) | Task.term.is_not(None))
+    query = query.where(~Task.is_dropped, Task.done_at >= since, Task.done_at < until).order_by(Task.done_at, Task.id)
     yield build_count_figure(
-        "actions", (FigureSourceLine(name, SourceLineKind.ACTION, id_, on) for name, id_, on in rows)
+        "actions",
+        (
+            FigureSourceLine(text, SourceLineKind.ACTION, id_, done_at.astimezone(zone).date())
+            for text, id_, done_at in context.session.execute(query)
+        ),
     )
 
 

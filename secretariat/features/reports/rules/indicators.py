@@ -148,7 +148,9 @@ INDICATORS = {
         FigureUnit.MONEY,
     ),
     "actions": Indicator(
-        ReportCard.NETWORK, N_("Actions completed"), N_("The actions that were closed as done in the period.")
+        ReportCard.NETWORK,
+        N_("Actions completed"),
+        N_("The tasks with an objective or a term that were done in the period."),
     ),
     "helped": Indicator(
         ReportCard.NETWORK,

@@ -41,7 +41,7 @@ _LINK_TARGETS: dict[SourceLineKind, tuple[str, Callable[[int], Route]]] = {
     SourceLineKind.MAILING: (N_("See the mailing"), routes.MailingRoute),
     SourceLineKind.SUBSIDY: (N_("See the subsidy"), routes.GrantsRoute),
     SourceLineKind.PROJECT: (N_("See the project"), routes.ProjectRoute),
-    SourceLineKind.ACTION: (N_("See the actions"), lambda _id: routes.ObjectivesRoute()),
+    SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: routes.AllTasksRoute()),
     SourceLineKind.PLEDGE: (N_("See the signatories"), routes.ChartersRoute),
     SourceLineKind.PRESS: (N_("See the coverage"), lambda _id: routes.PressRoute("coverage")),
 }

@@ -13,12 +13,12 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_long_date, format_money
 from secretariat.core.routes import (
+    AllTasksRoute,
     EventRoute,
     MailingRoute,
     MeetingRoute,
     MemberJournalRoute,
     MemberRoute,
-    MyTasksRoute,
     NewsletterRoute,
     PaymentRoute,
     Route,
@@ -106,11 +106,15 @@ def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterato
     ):
         route = MemberJournalRoute(party_id, note_id=id_)
         yield _build_note_entry(route, name, _(kind.label), f"{subject}\n{text}", at.astimezone(zone).date(), author)
-    tasks = select(Task.party_id, Party.name, Task.text, Task.due_on, Task.done_at)
-    for owner_id, name, text, due_on, done_at in session.execute(tasks.outerjoin(Party, Party.id == Task.party_id)):
+    tasks = select(Task.party_id, Party.name, Task.text, Task.progress, Task.due_on, Task.done_at).outerjoin(Party)
+    for owner_id, name, text, progress, due_on, done_at in session.execute(tasks):
         category = _("Task done") if done_at else _("To do")
         yield _build_note_entry(
-            MemberRoute(owner_id) if owner_id else MyTasksRoute(), name or "", category, text, due_on
+            MemberRoute(owner_id) if owner_id else AllTasksRoute(),
+            name or "",
+            category,
+            f"{text}\n{progress}".strip(),
+            due_on,
         )
     records_query = select(Party.id, Party.name, Party.notes, Party.extra).where(
         (Party.notes != "") | (Party.extra != {}), Party.id.in_(select_current_memberships(Membership.party_id))

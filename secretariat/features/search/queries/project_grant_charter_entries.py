@@ -1,4 +1,4 @@
-"""Load search entries for projects, grants, objectives, actions and charters."""
+"""Load search entries for projects, grants, objectives and charters."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import ChartersRoute, GrantsRoute, ObjectivesRoute, ProjectRoute, Route
+from secretariat.core.routes import AllTasksRoute, ChartersRoute, GrantsRoute, ProjectRoute, Route
 from secretariat.features.charters.models import Charter, CharterEdition
 from secretariat.features.grants.queries import load_grants
 from secretariat.features.members.models import Party
-from secretariat.features.objectives.models import Action, Objective
 from secretariat.features.projects.models import Project
 from secretariat.features.search.queries.member_and_guest_entries import join_details
 from secretariat.features.search.rows import SearchEntry, SearchEntrySource
 from secretariat.features.search.rules import SearchGroup
+from secretariat.features.tasks.models import Objective
 
 
 def _build_entry(
@@ -30,7 +30,7 @@ def _build_entry(
 
 
 def iter_project_and_grant_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
-    """Yield search entries for projects, grants, objectives, actions and charters.
+    """Yield search entries for projects, grants, objectives and charters.
 
     A project is also found by its lead organisation, and a grant by its funder.
     """
@@ -42,15 +42,8 @@ def iter_project_and_grant_entries(session: Session, _now: datetime, today: date
     for row in load_grants(session, today):
         facts = join_details(row.funder, row.reference)
         yield _build_entry(GrantsRoute(row.id), row.title, _("Subsidy of a funder"), row.funder, facts=facts)
-    objective_titles: dict[int | None, str] = {}
-    for id_, title, details in session.execute(select(Objective.id, Objective.title, Objective.details)):
-        objective_titles[id_] = title
-        yield _build_entry(ObjectivesRoute(objective_id=id_), title, _("Objective"), text=details)
-    actions = select(Action.id, Action.name, Action.objective_id, Action.standing).order_by(Action.id.desc())
-    for id_, name, objective_id, status in session.execute(actions):
-        yield _build_entry(
-            ObjectivesRoute(action_id=id_), name, _("Action"), objective_titles.get(objective_id, ""), status
-        )
+    for title, details in session.execute(select(Objective.title, Objective.details)):
+        yield _build_entry(AllTasksRoute(), title, _("Objective"), text=details)
     texts = dict(
         session.execute(select(CharterEdition.pledge_id, CharterEdition.text).order_by(CharterEdition.number)).all()
     )

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from secretariat.core.i18n import N_
 from secretariat.core.routes import (
     AccountingRoute,
+    AllTasksRoute,
     ApplicantsRoute,
     AttendanceSheetRoute,
     BankLinesRoute,
@@ -40,7 +41,6 @@ from secretariat.core.routes import (
     NewGrantRoute,
     NewMeetingRoute,
     NewMemberRoute,
-    NewObjectiveActionRoute,
     NewPaymentRoute,
     NewPressReleaseRoute,
     NewProjectRoute,
@@ -48,13 +48,11 @@ from secretariat.core.routes import (
     NewsletterRoute,
     NewTaskRoute,
     NextSeasonRoute,
-    ObjectivesRoute,
     PaymentsRoute,
     PeopleToEraseRoute,
     PressRoute,
     PrintCardsRoute,
     PrintLabelsRoute,
-    PrintObjectivesRoute,
     ProjectsRoute,
     RequestProjectNewsRoute,
     Route,
@@ -379,19 +377,10 @@ PALETTE_COMMANDS = (
         route=RequestProjectNewsRoute(),
     ),
     PaletteCommand(
-        title=N_("Objectives and actions"),
+        title=N_("Tasks by objective"),
         keywords=N_("plan roadmap short middle long term"),
         icon="compass",
-        route=ObjectivesRoute(),
-    ),
-    PaletteCommand(
-        title=N_("New action"), keywords=N_("actions objective plan"), icon="plus", route=NewObjectiveActionRoute()
-    ),
-    PaletteCommand(
-        title=N_("Where our objectives stand"),
-        keywords=N_("progress of the actions"),
-        icon="printer",
-        route=PrintObjectivesRoute(),
+        route=AllTasksRoute(),
     ),
     PaletteCommand(
         title=N_("Register of minutes"), keywords=N_("registers seal sealed"), icon="folder", route=MinuteBookRoute()

@@ -1,4 +1,4 @@
-"""Define the kinds of notes, the length limits and the lookup of assignees."""
+"""Define the kinds of notes, the states and terms of tasks, the length limits and the lookup of assignees."""
 
 from __future__ import annotations
 
@@ -30,6 +30,19 @@ NOTE_KIND_STYLES = {
     NoteKind.EMAIL: ("mail", "accent"),
 }
 """Icon name and colour tone of each kind."""
+
+
+class TaskState(TextChoices):
+    TO_DO = "to_do", N_("To do")
+    IN_PROGRESS = "in_progress", N_("In progress")
+    DONE = "done", N_("Done")
+    DROPPED = "dropped", N_("Dropped")
+
+
+class TaskTerm(TextChoices):
+    SHORT = "short", N_("Short term")
+    MEDIUM = "medium", N_("Medium term")
+    LONG = "long", N_("Long term")
 
 
 @dataclass(frozen=True, slots=True)

@@ -250,7 +250,8 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
     assert (late.task.text, late.box.isChecked()) == ("En retard", True), "nothing slides under the hand"
     hands.press("Ctrl+Z")
     assert not late.box.isChecked()
-    card.assignee_filter.choose("all")
+    card.scope.choose("all")
+    hands.wait()
     assert "Pour Léa, pour Léa Roy" in [line.text_button.accessibleName() for line in card.list.lines()]
 
 

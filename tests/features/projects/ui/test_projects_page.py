@@ -1,4 +1,4 @@
-"""Projects and objectives in the window, by the keyboard."""
+"""Projects in the window, by the keyboard."""
 
 from __future__ import annotations
 
@@ -13,12 +13,10 @@ from secretariat.core.routes import (
     LabelRulesRoute,
     LiveMeetingRoute,
     MeetingsRoute,
-    ObjectivesRoute,
     ProjectRoute,
 )
 from secretariat.features.dues.ui.shared.member_search_field import format_payer_label
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.decisions.rules import DecisionState
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -28,7 +26,7 @@ from secretariat.features.projects.ui.workflow_display import ProjectPageAction,
 from secretariat.features.search.rules import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_view import RowTableView
-from tests.helpers.ui.project_forms import show_objectives, show_project
+from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -137,24 +135,6 @@ def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(opened: Main
     assert opened.context.opened.projects.rules().grid.floors == (350, 325, 200)
 
 
-def test_an_action_is_written_under_its_objective_and_marked_done(opened: MainWindow, hands: SimulatedUser) -> None:
-    page = show_objectives(opened)
-    hands.press("Down")
-    opened.new_record()
-    settle(opened)
-    hands.type("Salon")
-    hands.press("Ctrl+Return")
-    row = page.table.current_row()
-    assert row is not None
-    assert (row.name, row.objective) == ("Salon", page.heading.title.whole_text())
-    page.set_action_state(row, DecisionState.DONE)
-    settle(opened)
-    assert "2 faites" in page.heading.subtitle.whole_text()
-    page.attach_report()
-    settle(opened)
-    assert "Où en sont nos objectifs" in opened.context.opened.history(limit=1)[0].label
-
-
 @pytest.mark.usefixtures("no_stray_windows")
 def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
     opened: MainWindow, hands: SimulatedUser
@@ -170,7 +150,7 @@ def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
     assert (page.editor.form.value("carrier_id"), page.editor.form.invalid_keys()) == (chosen.party_id, ())
 
 
-def test_the_search_finds_a_project_a_charter_and_an_action_and_goes_there(opened: MainWindow) -> None:
+def test_the_search_finds_a_project_and_a_charter(opened: MainWindow) -> None:
     app = opened.context.opened
     app.search.update_index()
     existing = app.projects.projects()[0]
@@ -181,17 +161,6 @@ def test_the_search_finds_a_project_a_charter_and_an_action_and_goes_there(opene
         isinstance(answer.route, ChartersRoute)
         for answer in app.search.search_index("charte", group=SearchGroup.WORKS).results
     )
-    page = show_objectives(opened)
-    action = page.table.shown_rows()[-1]
-    opened.go_to(
-        next(
-            answer.route
-            for answer in app.search.search_index(action.name).results
-            if isinstance(answer.route, ObjectivesRoute)
-        )
-    )
-    settle(opened)
-    assert page.table.current_row() == action
 
 
 def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:

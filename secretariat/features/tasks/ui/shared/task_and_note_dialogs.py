@@ -1,8 +1,9 @@
-"""Open the dialogs that edit a task or a note."""
+"""Open the dialogs that edit a task, an objective or a note."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import asdict
 from typing import Any
 
 from PySide6.QtCore import QSize, QTimer, Signal
@@ -11,22 +12,24 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.tasks.commands import EditNote, SaveTask
-from secretariat.features.tasks.rows import PartyNoteRow, TaskRow
-from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, ParsedTask, find_colleague
+from secretariat.features.tasks.commands import EditNote, EditObjective, SaveTask
+from secretariat.features.tasks.rows import ObjectiveRow, PartyNoteRow, TaskRow
+from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, ParsedTask, TaskState, TaskTerm, find_colleague
 from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
 from secretariat.features.tasks.task_text import format_task_preview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_TASK_DIALOG_SIZE, _UNFOLDED_HEIGHT = QSize(600, 360), 570
 
 
 class ColleagueField(QComboBox):
@@ -51,8 +54,65 @@ class ColleagueField(QComboBox):
         self.setEditText(name or _("Everybody"))
 
 
+class _ObjectiveField(QComboBox):
+    """Choose an objective, or type the title of a new one."""
+
+    value_changed = Signal(str)
+
+    def __init__(self, objectives: Sequence[ObjectiveRow]) -> None:
+        super().__init__()
+        self.setEditable(True)
+        self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
+        self.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self.addItems(["", *(objective.title for objective in objectives)])
+        self.editTextChanged.connect(self.value_changed)
+
+    def value(self) -> str:
+        return self.currentText().strip()
+
+    def set_value(self, title: str | None) -> None:
+        self.setEditText(title or "")
+
+
+def _add_plan_fields(form: FormWidget, objectives: Sequence[ObjectiveRow], task: TaskRow | None) -> Callable[[], None]:
+    """Add the objective, term, state and progress, hidden behind a link, and return the function that shows them."""
+    terms = [(None, NOTHING), *((term, _(term.label)) for term in TaskTerm)]
+    progress_date = (
+        _("Written on {date}", date=format_short_date(task.progress_on))
+        if task and task.progress and task.progress_on
+        else ""
+    )
+    fields = (
+        form.add(
+            "objective", _("Objective"), _ObjectiveField(objectives), help=_("Choose an objective or type a new one.")
+        ),
+        form.add("term", _("Term of the task"), ComboField(terms), 5),
+        form.add("state", _("State"), ComboField([(state, _(state.label)) for state in TaskState]), 7),
+        form.add("progress", _("Progress of the task"), QPlainTextEdit(), help=progress_date),
+    )
+
+    def show_fields() -> None:
+        link.hide()
+        for field in fields:
+            field.show()
+        dialog = form.window()
+        growth = max(0, _UNFOLDED_HEIGHT - dialog.height()) // 2
+        dialog.setGeometry(dialog.geometry().adjusted(0, -growth, 0, growth))
+
+    link = wrap_layout(row(button(_("Objective and term…"), "link", compact=True, on=show_fields), None))
+    form.add_widget(link)
+    for field in fields:
+        field.hide()
+    return show_fields
+
+
 def open_task_dialog(
-    page: Page, colleagues: Sequence[str], task: TaskRow | None, party: tuple[int, str] | None, text: str
+    page: Page,
+    colleagues: Sequence[str],
+    objectives: Sequence[ObjectiveRow],
+    task: TaskRow | None,
+    party: tuple[int, str] | None,
+    text: str,
 ) -> FormDialog:
     """Open a dialog to edit a task, or to create one from ``text`` if ``task`` is None.
 
@@ -89,6 +149,10 @@ def open_task_dialog(
             text=parsed.text,
             due_on=parsed.due_on,
             assignee=values["assignee"],
+            objective=values["objective"],
+            term=values["term"],
+            state=values["state"],
+            progress=values["progress"],
         )
 
     form.add(
@@ -101,6 +165,7 @@ def open_task_dialog(
     )
     form.add("due_on", _("By when"), day, 5)
     form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=check_assignee)
+    show_plan_fields = _add_plan_fields(form, objectives, task)
     form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
     dialog = FormDialog(
         page,
@@ -110,7 +175,7 @@ def open_task_dialog(
         verb=_("Save"),
         make=build_command,
         send=app.notes.save_task,
-        size=QSize(600, 330),
+        size=_TASK_DIALOG_SIZE,
         draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
     )
     if task is not None:
@@ -119,16 +184,38 @@ def open_task_dialog(
             act(context, lambda _progress: app.notes.remove_task(task.id), on_done=dialog.finish, owner=dialog)
 
         dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
-    dialog.begin(
-        {"text": task.text, "due_on": task.due_on, "assignee": task.assignee}
-        if task
-        else {"text": text, "assignee": app.store.actor}
-    )
+    dialog.begin(asdict(task) if task else {"text": text, "assignee": app.store.actor, "state": TaskState.TO_DO})
+    if any(map(form.value, ("objective", "term", "progress"))) or form.value("state") != TaskState.TO_DO:
+        show_plan_fields()
     form.focus("text")
     if text:  # deselect prefilled text (a caller's number), or the first key would erase it
         QTimer.singleShot(0, text_edit, lambda: text_edit.end(False))
     if text:
         form.validate("text")
+    return dialog
+
+
+def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
+    """Open a dialog to edit or delete an objective."""
+    notes, form = page.context.opened.notes, FormWidget()
+    form.add("title", _("Objective"), QLineEdit(), required=True)
+    form.add("details", _("In a few lines"), QPlainTextEdit())
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Edit the objective"),
+        verb=_("Save"),
+        make=lambda values: EditObjective(id=objective.id, version=objective.version, **values),
+        send=notes.edit_objective,
+        size=QSize(600, 400),
+        draft_name=f"objective:{objective.id}",
+    )
+
+    def remove() -> None:
+        act(page.context, lambda _progress: notes.remove_objective(objective.id), on_done=dialog.finish, owner=dialog)
+
+    dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
+    dialog.begin(asdict(objective))
     return dialog
 
 

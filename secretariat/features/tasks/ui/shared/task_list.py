@@ -13,18 +13,16 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import MemberRoute
 from secretariat.features.tasks.rows import TaskRow
+from secretariat.features.tasks.rules import TaskState
 from secretariat.features.tasks.task_text import format_task_due_date
 from secretariat.ui.actions import act
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.page_base import Page
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import Pill, button, column, label, row
+from secretariat.ui.widgets.basic_controls import button, column, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.row_button import RowButton
 
-_DASHBOARD_TASK_COUNT = 3
 _LONGEST_NAME = 28
 
 
@@ -33,7 +31,7 @@ def open_task_editor(
 ) -> None:
     """Open the dialog of a task, or of a new one about ``party`` (id, name).
 
-    Loads the possible assignees first. Does nothing if the file is read-only.
+    Loads the possible assignees and objectives first. Does nothing if the file is read-only.
     """
     from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_task_dialog
 
@@ -41,9 +39,9 @@ def open_task_editor(
     if not app.store.is_read_only:
         act(
             page.context,
-            lambda _progress: app.notes.colleagues(),
+            lambda _progress: (app.notes.colleagues(), app.notes.objectives()),
             owner=page,
-            on_done=lambda colleagues: open_task_dialog(page, colleagues, task, party, text),
+            on_done=lambda choices: open_task_dialog(page, *choices, task, party, text),
         )
 
 
@@ -90,8 +88,12 @@ class TaskLine(QWidget):
         today = context.today()
         self.box.setChecked(is_done)
         self.box.setAccessibleName(_("Done: {task}", task=task.text))
-        assignee_text = "" if task.is_assigned_to(context.opened.store.actor) else _("for {name}", name=task.assignee)
-        self.text_button.set_texts(task.text, assignee_text)
+        is_for_colleague = task.assignee and not task.is_assigned_to(context.opened.store.actor)
+        captions = (
+            _("for {name}", name=task.assignee) if is_for_colleague else "",
+            _(task.state.label) if task.state in (TaskState.IN_PROGRESS, TaskState.DROPPED) else "",
+        )
+        self.text_button.set_texts(task.text, " · ".join(filter(None, captions)))
         self.party.setText(task.party if len(task.party) <= _LONGEST_NAME else f"{task.party[:_LONGEST_NAME]}…")
         self.party.setVisible(self._names_party and bool(task.party))
         self.when.setText(format_task_due_date(task.due_on, today))
@@ -137,20 +139,22 @@ class TaskList(QWidget):
         return [line for line in self._lines if not line.isHidden()]
 
     def set_tasks(self, tasks: Sequence[TaskRow]) -> None:
-        """Show the open tasks, along with those just ticked."""
+        """Show the tasks in their order, along with those just ticked."""
         for reopened_id in {task.id for task in tasks} - {task.id for task in self._open_tasks}:
             self._ticked.pop(reopened_id, None)
         self._open_tasks = tuple(tasks)
         remaining = [task for task in tasks if task.id not in self._ticked]
         first = remaining if self._is_expanded else remaining[: self._most]
-        visible_tasks = sorted((*first, *self._ticked.values()), key=lambda task: (task.due_on or date.max, task.id))
+        visible_tasks = [*first, *self._ticked.values()]
+        if self._ticked:
+            visible_tasks.sort(key=lambda task: (task.due_on or date.max, task.id))
         for task in visible_tasks[len(self._lines) :]:
             line = TaskLine(self._page, task, names_party=self._names_party)
             line.box.clicked.connect(lambda is_done, line=line: self._set_task_done(line.task, is_done))
             self._lines.append(line)
             self._box.addWidget(line)
         for line, task in zip(self._lines, visible_tasks, strict=False):
-            line.set_task(task, is_done=task.id in self._ticked)
+            line.set_task(task, is_done=task.id in self._ticked or task.done_at is not None)
         for index, line in enumerate(self._lines):
             line.setVisible(index < len(visible_tasks))
         hidden_count = len(remaining) - len(first)
@@ -164,9 +168,9 @@ class TaskList(QWidget):
         for line in self.lines()[index : index + 1]:
             line.text_button.setFocus()
 
-    def reset(self) -> None:
-        """Forget the ticked tasks and collapse the list, before showing other tasks."""
-        self._ticked, self._is_expanded = {}, False
+    def reset(self, *, is_expanded: bool = False) -> None:
+        """Forget the ticked tasks and collapse or expand the list, before showing other tasks."""
+        self._ticked, self._is_expanded = {}, is_expanded
 
     def hideEvent(self, event: QHideEvent) -> None:
         """Drop the ticked tasks from the list when the user leaves it."""
@@ -194,41 +198,6 @@ class TaskList(QWidget):
             on_done=recorded.append,
         )
         job.ended.connect(revert_if_failed)
-
-
-class TasksCard(Panel):
-    """Show « Mes tâches » on the dashboard; unassigned tasks belong to everybody."""
-
-    def __init__(self, page: Page) -> None:
-        super().__init__("card", margins=(16, 8, 12, 8), spacing=4)
-        self._context = page.context
-        self._tasks: tuple[TaskRow, ...] = ()
-        self.count, self.empty_label = Pill("", "accent", small=True), label("", "small")
-        self.assignee_filter = SegmentedControl([("mine", _("Mine")), ("all", _("Everybody’s"))], name=_("Whose tasks"))
-        self.assignee_filter.chosen.connect(self._on_filter_changed)
-        self.new = button(_("Add a task"), "link", icon="plus", compact=True, on=lambda: open_task_editor(page))
-        self.new.setEnabled(page.context.app is not None and not page.context.app.store.is_read_only)
-        self.list = TaskList(page, most=_DASHBOARD_TASK_COUNT, names_party=True)
-        self.add(
-            row(label(_("My tasks"), "sub"), self.count, self.empty_label, None, self.assignee_filter, self.new),
-            self.list,
-        )
-        self.assignee_filter.hide()
-
-    def _on_filter_changed(self, _key: str) -> None:
-        self.list.reset()
-        self.show_tasks(self._tasks)
-
-    def show_tasks(self, tasks: tuple[TaskRow, ...]) -> None:
-        """Take everybody's open tasks and show those that match the assignee filter."""
-        self._tasks = tasks
-        mine = [task for task in tasks if task.is_assigned_to(self._context.opened.store.actor)]
-        visible_tasks = tasks if self.assignee_filter.current() == "all" else mine
-        self.assignee_filter.setVisible(len(mine) < len(tasks))
-        self.count.set_state(str(len(visible_tasks)) if visible_tasks else "", "accent")
-        self.empty_label.setText("" if visible_tasks else _("No task."))
-        self.list.set_tasks(visible_tasks)
-        self.list.setVisible(bool(self.list.lines()))
 
 
 def edit_focused_task(focused: QWidget | None) -> bool:

@@ -1,1 +1,0 @@
-"""Show and edit objectives and their actions."""

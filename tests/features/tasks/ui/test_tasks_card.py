@@ -1,0 +1,39 @@
+"""The tasks on the dashboard, grouped by objective or by term."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.core.routes import AllTasksRoute, NewTaskRoute
+from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.windows import settle
+
+
+@pytest.mark.smoke
+def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> None:
+    opened.go_to(AllTasksRoute())
+    settle(opened)
+    (card,) = opened.findChildren(TasksCard)
+    first, *_others, last = card.groups()
+    assert (first.title.text(), last.title.text()) == ("Faire travailler les adhérents ensemble", "Sans objectif")
+    assert "Salon du numérique" in [line.task.text for line in first.list.lines()]
+    card.grouping.set_value("term")
+    card.scope.choose("done")
+    settle(opened)
+    (group,) = card.groups()
+    assert group.title.text() == "Court terme"
+    assert {(line.task.text, line.box.isChecked()) for line in group.list.lines()} == {
+        ("Annuaire des compétences", True),
+        ("Mission à l’étranger", True),
+    }
+
+
+def test_the_objective_of_a_new_task_is_hidden_until_asked_for(opened: MainWindow) -> None:
+    opened.go_to(NewTaskRoute("Poster"))
+    settle(opened)
+    (dialog,) = opened.findChildren(FormDialog)
+    assert [key for key, field in dialog.form.fields.items() if field.isVisible()] == ["text", "due_on", "assignee"]
+
+    dialog.reject()
