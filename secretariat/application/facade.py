@@ -20,12 +20,11 @@ from secretariat.db.idempotency import make_idempotent
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
     from secretariat.features.accounting.service import AccountingService
     from secretariat.features.association.service import AssociationService
-    from secretariat.features.bank.service import BankService
     from secretariat.features.charters.service import ChartersService
     from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
     from secretariat.features.committees.service import CommitteesService
@@ -35,7 +34,6 @@ if TYPE_CHECKING:
     from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
     from secretariat.features.events.service.event_mailings import EventLettersService
     from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
-    from secretariat.features.grants.service import GrantsService
     from secretariat.features.mail.accounts import MailAccount
     from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
     from secretariat.features.mail.rows import DeliveryResult
@@ -90,31 +88,6 @@ class Application:
         dues="features.dues.lazy_dues_import_loader:load_listed_dues",
         are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
-    dues: DuesService = lazy_service(
-        "features.dues.service:DuesService",
-        matches="features.bank.match_payment_sync:build_bank_matches_subquery",
-        at_bank="features.bank.queries.reconciliation_lines:load_probable_payment_dates",
-    )
-    dues_letters: DuesLettersService = lazy_service(
-        "features.dues.service.letters:DuesLettersService",
-        next_vote="features.meetings.queries.applicable_statutes:find_next_vote_requiring_dues",
-        with_call="features.reports.service.member_year_summary:build_dues_call_enclosures",
-        at_bank="features.bank.queries.reconciliation_lines:load_probable_payment_dates",
-    )
-    bank: BankService = lazy_service(
-        "features.bank.service:BankService",
-        call="features.dues.service.campaigns:insert_planned_dues",
-        record="features.dues.service.payments:insert_payments",
-        end="features.dues.service.payments:reverse_payment",
-        give_back="features.dues.service.refunds:create_credit_refund",
-        withdraw="features.dues.service.refunds:delete_credit_refund",
-        tickets="features.events.queries.unreconciled_ticket_payments:load_expected_ticket_payments",
-    )
-    accounting: AccountingService = lazy_service(
-        "features.accounting.service:AccountingService",
-        load_unbanked_tickets="features.events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
-        places="features.events.queries.registration_balances:load_period_ticket_payments",
-    )
     meetings: MeetingsService = lazy_service(
         "features.meetings.service:MeetingsService",
         proxies="features.meetings.proxies.queries:load_proxy_holders",
@@ -149,11 +122,6 @@ class Application:
     press: PressService = lazy_service("features.press.service:PressService")
     press_documents: PressDocumentsService = lazy_service(
         "features.press.service.release_documents:PressDocumentsService",
-    )
-    grants: GrantsService = lazy_service(
-        "features.grants.service:GrantsService",
-        figures="features.grants.report_figures:load_grant_year_figures",
-        load_frozen_report="features.reports.service.api:render_frozen_report",
     )
     recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
     merge: MergeService = lazy_service(
@@ -208,6 +176,24 @@ class Application:
         from secretariat.features.tasks.service import NotesService
 
         return self.service(NotesService)
+
+    @cached_property
+    def dues(self) -> DuesService:
+        from secretariat.features.dues.service import DuesService
+
+        return self.service(DuesService)
+
+    @cached_property
+    def dues_letters(self) -> DuesLettersService:
+        from secretariat.features.dues.service.letters import DuesLettersService
+
+        return self.service(DuesLettersService)
+
+    @cached_property
+    def accounting(self) -> AccountingService:
+        from secretariat.features.accounting.service import AccountingService
+
+        return self.service(AccountingService)
 
     @cached_property
     def cards(self) -> CardsService:
@@ -334,12 +320,11 @@ class Application:
     def undo_log(self) -> UndoLog:
         """Return the undo log, which undoes actions or reverses those that must leave an audit trail."""
         log = make_idempotent(UndoLog(self.store))
-        for service in (self.dues, self.bank, self.minute_book, self.outbox):
-            service.register_counters(log)
-        log.register("separation", lazy_import("features.merge.service:undo_merge"))
-        log.add_guard(
-            lazy_import("features.meetings.voting.service.vote_times_undo_guard:check_replay_preserves_votes")
-        )
+        for get_handlers in UNDO_HANDLERS.all():
+            for name, handler in get_handlers().items():
+                log.register(name, handler)
+        for guard in UNDO_GUARDS.all():
+            log.add_guard(guard)
         return log
 
     @cached_property
@@ -396,7 +381,6 @@ class Application:
         with self.store.read() as unit:
             return load_journal_history(unit.session, table=table, row_id=row_id, limit=limit, before_id=before_id)
 
-    import_sample_statement = lazy_import("features.bank.demo:import_sample_statement")
     anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
     check = lazy_import("application.integrity_checks:build_integrity_report")
     paid_ahead = lazy_import("features.dues.prepaid_members:load_prepaid_members")

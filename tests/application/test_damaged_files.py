@@ -50,8 +50,10 @@ from secretariat.core.errors import SecretariatError
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess
 from secretariat.db.checksum import compute_checksum_in_worker
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands.scales_and_headcounts import RecordHeadcounts
 from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.members.models import Membership
 from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
@@ -267,7 +269,7 @@ def _expenses(app: Application) -> Taker:
         "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
         "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n"
     )
-    return table, partial(app.grants.import_expenses, granted(app))
+    return table, partial(app.service(GrantsService).import_expenses, granted(app))
 
 
 def _headcounts(app: Application) -> Taker:
@@ -327,11 +329,11 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 
     def read(data: bytes) -> None:
         if next(times) % 5:
-            app.bank.import_file(data, adds_account=True, dry_run=True)
-        elif added := app.bank.import_file(data, adds_account=True).added_count:
-            assert len(app.bank.lines()) == added
+            app.service(BankService).import_file(data, adds_account=True, dry_run=True)
+        elif added := app.service(BankService).import_file(data, adds_account=True).added_count:
+            assert len(app.service(BankService).lines()) == added
             app.undo()
-        assert not app.bank.lines()
+        assert not app.service(BankService).lines()
 
     tried(kind, STATEMENTS[kind].encode(), read)
 

@@ -11,7 +11,7 @@ from itertools import count, product
 from random import Random
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_input_types import (

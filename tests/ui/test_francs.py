@@ -19,6 +19,7 @@ from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
 from secretariat.demo.build import build_demo
 from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     CreditInvoice,
@@ -72,7 +73,7 @@ def _build(file: Path) -> None:
     app.dues.issue_invoices(invoicing)
     day = f"{app.today:%d/%m/%Y}"
     local = f"Journée;Opération;Somme\n{day};VIR {due.name} {due.reference};15 001\n{day};TOF;-1 237\n"
-    app.bank.import_file(local.encode("cp1252"), file_name="bci.csv", answers={"days": "dmy"})
+    app.service(BankService).import_file(local.encode("cp1252"), file_name="bci.csv", answers={"days": "dmy"})
     app.store.close()
 
 
@@ -101,7 +102,7 @@ def assert_francs(name: str, text: str) -> None:
 
 
 def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
-    assert sorted(line.amount for line in get_app(opened).bank.lines()) == [-1237, 15001]
+    assert sorted(line.amount for line in get_app(opened).service(BankService).lines()) == [-1237, 15001]
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
         page = show(opened, name)
         texts = [*_shown(page)]

@@ -24,6 +24,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.grants.commands import SaveGrant
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.members.commands import EditMember, SaveCategory
 from secretariat.features.members.rules import Channel
@@ -102,7 +103,7 @@ def _write(app: Application) -> None:
 
 
 def _ask_for_money(app: Application) -> None:
-    app.grants.save_grant(
+    app.service(GrantsService).save_grant(
         SaveGrant(funder="Ville de Niort", action="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
     )
 

@@ -98,7 +98,7 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
     shutil.copy(association, file)
     lines = (f"{number % 28 + 1:02}/03/2026;VIR MEMBRE {number};;60,00" for number in range(5_000))
     statement.write_text("\n".join(("Date;Libellé;Débit;Crédit", *lines)), encoding="utf-8")
-    content = _killed(SCRIPT.replace("app.imports", "app.bank"), file, statement, step)
+    content = _killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
     assert len(content["bank_line"]) == (5_000 if step == 10_000 else 0)
     assert len(content["bank_account"]) == len(content["bank_statement"]) == (step == 10_000)
 
@@ -114,7 +114,7 @@ def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
     app.store.close()
     accept = (
         "from tests.helpers.services.bank_sample import accept_first_proposals;"
-        "accept_first_proposals(app, *app.bank.unmatched_lines())"
+        "accept_first_proposals(app, *app.service(BankService).unmatched_lines())"
     )
     content = _killed(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step

@@ -17,6 +17,7 @@ from secretariat.db.store import Store
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.models import AccountantExport
 from secretariat.features.accounting.rows import AccountingDocumentKind
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
@@ -65,11 +66,11 @@ def model(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> Path:
 
 def _import(app: Application) -> None:
     lines = (f"{number % 28 + 1:02}/03/2028;VIR MEMBRE {number};;60,00" for number in range(1_000))
-    assert app.bank.import_file(statement(*lines), file_name="mars.csv").added_count == 1_000
+    assert app.service(BankService).import_file(statement(*lines), file_name="mars.csv").added_count == 1_000
 
 
 def _accept(app: Application) -> None:
-    assert accept_first_proposals(app, *app.bank.unmatched_lines()) == 600 * PAYERS
+    assert accept_first_proposals(app, *app.service(BankService).unmatched_lines()) == 600 * PAYERS
 
 
 def _type(app: Application) -> None:

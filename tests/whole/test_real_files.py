@@ -10,6 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.bank.service import BankService
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
 pytestmark = pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
@@ -51,9 +52,9 @@ def test_a_real_statement_gives_its_sum_once(name: str, tmp_path: Path) -> None:
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
-        first, again = (app.bank.import_file(REAL / name) for _twice in range(2))
+        first, again = (app.service(BankService).import_file(REAL / name) for _twice in range(2))
         assert (first.added_count, again.added_count) == (count, 0)
         assert sum(statement.unread_count for statement in first.statements) == unread
-        assert sum(line.amount for line in app.bank.lines()) == Decimal(total)
+        assert sum(line.amount for line in app.service(BankService).lines()) == Decimal(total)
     finally:
         app.close()

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.features.accounting import FEATURE
+from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
 
 if TYPE_CHECKING:
+    from sqlalchemy import Select
+
+    from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
 
 
@@ -25,6 +30,37 @@ def _validate_commit(unit: WriteUnit) -> None:
     from secretariat.features.accounting.period_lock_check import check_period_unlocked
 
     check_period_unlocked(unit)
+
+
+@UNDO_HANDLERS.implement(FEATURE)
+def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.accounting.bank_matches import UNMATCH_ACTION, undo_matches
+
+    return {UNMATCH_ACTION: undo_matches}
+
+
+@BEFORE_COMMIT.implement(FEATURE, order=10)  # other features read the matches
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.accounting.commit_hooks import reopen_unlocked_bank_lines, sync_matches_with_payments
+
+    sync_matches_with_payments(unit)
+    reopen_unlocked_bank_lines(unit)
+
+
+@NOTICES.implement(FEATURE, order=60)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    from secretariat.features.accounting.commit_hooks import build_bank_line_notices
+
+    yield from build_bank_line_notices(unit)
+
+
+@BANK_MATCHES.implement(FEATURE)
+def _select_matched_ids() -> Select[int | None, int | None, int | None]:
+    from sqlalchemy import select
+
+    from secretariat.features.accounting.models import BankMatch
+
+    return select(BankMatch.slip_id, BankMatch.payment_id, BankMatch.refund_id)
 
 
 def _add_commands(commands: Any) -> None:

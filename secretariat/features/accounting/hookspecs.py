@@ -1,9 +1,8 @@
-"""Declare the hooks by which other features contribute to the accounts."""
+"""Declare the hooks through which other features complete the accounts of a period."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from datetime import date
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -11,7 +10,11 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
-    from secretariat.features.accounting.rows import VolunteerPeriodRow
+    from secretariat.features.accounting.queries.money_history import MoneyHistory
+    from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
 
-VOLUNTEER_TIME: Hook[Callable[[Session, date, date], Iterable[VolunteerPeriodRow]]] = Hook()
-"""Load the volunteer time between two inclusive dates, per hourly rate, for the annex of the accounts."""
+PERIOD_DETAILS: Hook[Callable[[Session, PeriodAccounts], PeriodAccounts]] = Hook()
+"""Return the accounts with the feature's own list filled in, such as its tickets. The entries must not change."""
+
+CLOSING_CHECKS: Hook[Callable[[Session, MoneyHistory, PeriodAccounts], Iterable[ClosingIssue]]] = Hook()
+"""Return what should be resolved before the period is closed."""

@@ -1,12 +1,18 @@
-"""Define the ORM models of custom account numbers and accountant exports; entries are not stored."""
+"""Define the ORM models of account numbers, accountant exports and bank statements; entries are not stored.
+
+The bank tables belong here because the accounts are computed from them, even while their import is switched off.
+"""
 
 from datetime import date
+from decimal import Decimal
+from typing import Any
 
-from sqlalchemy import UniqueConstraint
+from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.db.column_types import EnumType
+from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 
 
@@ -39,3 +45,111 @@ class AccountantExport(Record):
     figures: Mapped[str]
     words: Mapped[str]
     is_withdrawn: Mapped[bool] = mapped_column(default=False)
+
+
+class BankAccount(Record):
+    """Store a bank account, or the association's HelloAsso account if ``is_online``.
+
+    ``number`` comes from the imported files: an IBAN, an account number or its last digits; empty until known.
+    """
+
+    __tablename__ = "bank_account"
+
+    name: Mapped[str]
+    number: Mapped[str] = mapped_column(default="")
+    currency: Mapped[str] = mapped_column(default="")
+    is_online: Mapped[bool] = mapped_column(default=False)
+
+
+class BankStatement(Record):
+    """Store the period, line count, total and balances of one account in one imported file.
+
+    ``layout`` identifies the file's format or headers. ``shared`` describes the lines already imported from earlier
+    files: ``runs`` lists their ``(first, last)`` id ranges, and ``prints`` holds this file's fingerprints of those with
+    a different text. ``digest`` identifies the stored file; it is None if the file was too large or came from a
+    website.
+    """
+
+    __tablename__ = "bank_statement"
+
+    account_id: Mapped[int] = mapped_column(ForeignKey("bank_account.id"), index=True)
+    file_name: Mapped[str]
+    layout: Mapped[str]
+    first_on: Mapped[date]
+    last_on: Mapped[date]
+    line_count: Mapped[int]
+    total: Mapped[Decimal] = mapped_column(Cents)
+    opening: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    closing: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    closing_on: Mapped[date | None] = mapped_column(default=None)
+    unread_count: Mapped[int | None] = mapped_column(default=None)
+    shared: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    digest: Mapped[str | None] = mapped_column(default=None)
+
+
+class BankLine(Record):
+    """Store one bank transaction as first imported; ``fingerprint`` identifies it in any copy of the file."""
+
+    __tablename__ = "bank_line"
+    __extra__ = (
+        UniqueConstraint("account_id", "fingerprint"),
+        Index("ix_bank_line_account_day", "account_id", "booked_on"),
+    )
+
+    account_id: Mapped[int] = mapped_column(ForeignKey("bank_account.id"))
+    statement_id: Mapped[int] = mapped_column(ForeignKey("bank_statement.id"), index=True)
+    booked_on: Mapped[date]
+    value_on: Mapped[date | None] = mapped_column(default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    text: Mapped[str] = mapped_column(Text, default="")
+    payer: Mapped[str] = mapped_column(default="")
+    iban: Mapped[str] = mapped_column(default="")
+    email: Mapped[str] = mapped_column(default="")
+    reference: Mapped[str] = mapped_column(default="")
+    fingerprint: Mapped[int] = mapped_column(BigInteger)
+
+
+class BankLayout(Record):
+    """Store the import answers and the default account for files with the same headers."""
+
+    __tablename__ = "bank_layout"
+    __extra__ = (UniqueConstraint("layout"),)
+
+    layout: Mapped[str]
+    account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True, default=None)
+    answers: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
+
+
+class BankMatch(Record):
+    """Link all or part of a bank line to a record or a category. A line's matches add up to its signed amount.
+
+    Payments, bounces and refunds refer to a payment; ``is_recorded`` is true if the match created or ended it. Repaid
+    credit refers to a refund only. Categorised amounts have a ``heading``, an optional ``label`` and, for tickets, a
+    registration. ``is_remembered`` lets the match inform later proposals. ``counts_on`` is the first unlocked date if
+    the line's date was locked. ``typed_on`` is the date originally entered, if the match replaced it with the bank's
+    date.
+    """
+
+    __tablename__ = "bank_match"
+    __extra__ = (
+        UniqueConstraint("line_id", "rank"),
+        UniqueConstraint("payment_id", "kind"),
+        UniqueConstraint("slip_id"),
+    )
+
+    line_id: Mapped[int] = mapped_column(ForeignKey("bank_line.id"))
+    rank: Mapped[int] = mapped_column(default=0)
+    kind: Mapped[MatchKind] = mapped_column(EnumType(MatchKind))
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
+    slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), default=None)
+    refund_id: Mapped[int | None] = mapped_column(ForeignKey("refund.id"), index=True, default=None)
+    registration_id: Mapped[int | None] = mapped_column(ForeignKey("registration.id"), index=True, default=None)
+    heading: Mapped[BankCategory | None] = mapped_column(EnumType(BankCategory), default=None)
+    label: Mapped[str] = mapped_column(default="")
+    is_recorded: Mapped[bool] = mapped_column(default=False)
+    is_remembered: Mapped[bool] = mapped_column(default=True)
+    matched_by: Mapped[str] = mapped_column(default="")
+    matched_on: Mapped[date]
+    counts_on: Mapped[date | None] = mapped_column(default=None)
+    typed_on: Mapped[date | None] = mapped_column(default=None)

@@ -20,10 +20,10 @@ from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules import LockedDateError, PeriodLockedError
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks
-from secretariat.features.bank.models import BankLine, BankMatch
 from secretariat.features.dues.models import (
     Allocation,
     Campaign,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import fields
 from datetime import date, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -17,6 +18,7 @@ from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.statement_cache import Query, cache_statement
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.features.association.models import (
     Association,
@@ -205,3 +207,8 @@ def _build_signatories_query() -> Query:
         .join(attachment, attachment.c.digest == AssociationSignatory.signature_digest, isouter=True)
         .order_by(AssociationSignatory.position, AssociationSignatory.id)
     )
+
+
+def load_today(unit: WriteUnit) -> date:
+    """Return the date of a unit of work in the association's time zone."""
+    return unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()

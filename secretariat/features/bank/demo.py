@@ -4,10 +4,15 @@ from __future__ import annotations
 
 from datetime import timedelta
 from decimal import Decimal
-from typing import Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rows import BankImportResult
+from secretariat.features.bank.service import BankService
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
 
 _TRANSFERS = (
     "VIR SEPA RECU {name} {reference}",
@@ -19,7 +24,7 @@ _TRANSFERS = (
 _OTHER_LINES = (("VIR SEPA RECU REGION SUBVENTION", 8_000), ("PRLV SEPA SCI DES ATELIERS LOYER", -820), ("FRAIS", -12))
 
 
-def import_sample_statement(app: Any) -> BankImportResult:
+def import_sample_statement(app: Application) -> BankImportResult:
     """Import a fictional statement of the last days, with transfers from late members and other lines."""
     overdue_by_party = {due.party_id: due for due in reversed(app.dues.debts()) if due.overdue}
     lines = [
@@ -31,5 +36,4 @@ def import_sample_statement(app: Any) -> BankImportResult:
     for days, (text, amount) in enumerate(lines, 1 - len(lines)):
         balance += amount
         rows.append(f"{today + timedelta(days=days)};{text};{amount:.2f};{balance:.2f}")
-    result: BankImportResult = app.bank.import_file("\n".join(rows).encode(), file_name="exemple.csv")
-    return result
+    return app.service(BankService).import_file("\n".join(rows).encode(), file_name="exemple.csv")

@@ -2,38 +2,44 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from types import ModuleType
+from collections.abc import Sequence
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.accounting.hookspecs import CLOSING_CHECKS
 from secretariat.features.bank import FEATURE
+from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
+from secretariat.hookspecs.database import UNDO_GUARDS
 
 if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
+    from secretariat.db.change_journal import RowChange
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.features.accounting.queries.money_history import MoneyHistory
+    from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
 
 
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.bank import models
+@UNDO_GUARDS.implement(FEATURE)
+def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    from secretariat.features.bank.service.statement_removal import check_no_shared_lines
 
-    return [models]
-
-
-@BEFORE_COMMIT.implement(FEATURE, order=10)  # other features read the matches
-def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.bank.match_payment_sync import reopen_unlocked_bank_lines, sync_matches_with_payments
-
-    sync_matches_with_payments(unit)
-    reopen_unlocked_bank_lines(unit)
+    check_no_shared_lines(unit, changes)
 
 
-@NOTICES.implement(FEATURE, order=60)
-def _iter_notices(unit: WriteUnit) -> Iterator[str]:
-    from secretariat.features.bank.match_payment_sync import build_bank_line_notices
+@PROBABLE_PAYMENTS.implement(FEATURE)
+def _load_probable_payments(session: Session) -> dict[int, date]:
+    from secretariat.features.bank.queries.reconciliation_lines import load_probable_payment_dates
 
-    yield from build_bank_line_notices(unit)
+    return load_probable_payment_dates(session)
+
+
+@CLOSING_CHECKS.implement(FEATURE)
+def _find_closing_issues(session: Session, history: MoneyHistory, accounts: PeriodAccounts) -> list[ClosingIssue]:
+    from secretariat.features.bank.queries.closing_checks import find_bank_issues
+
+    return find_bank_issues(session, history, accounts)
 
 
 def _add_commands(commands: Any) -> None:

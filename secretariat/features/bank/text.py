@@ -15,9 +15,9 @@ from secretariat.core.locale_formatting import (
     format_short_date,
 )
 from secretariat.core.money import EUR, XPF, Currency
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, StatementImportResult
 from secretariat.features.bank.rules import FindingKind
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     BankLineShare,
     BankMatchProposal,

@@ -3,17 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
 from secretariat.features.events import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.accounting.queries.money_history import MoneyHistory
+    from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
 
 
 @MODELS.implement(FEATURE)
@@ -35,6 +41,20 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     from secretariat.features.events.commit_hooks import build_events_notices
 
     yield from build_events_notices(unit)
+
+
+@PERIOD_DETAILS.implement(FEATURE)
+def _add_period_tickets(session: Session, accounts: PeriodAccounts) -> PeriodAccounts:
+    from secretariat.features.events.queries.registration_balances import load_period_ticket_payments
+
+    return replace(accounts, tickets=load_period_ticket_payments(session, *accounts.span))
+
+
+@CLOSING_CHECKS.implement(FEATURE)
+def _find_closing_issues(session: Session, _history: MoneyHistory, accounts: PeriodAccounts) -> list[ClosingIssue]:
+    from secretariat.features.events.queries.ticket_prices_and_payments import find_ticket_issues
+
+    return find_ticket_issues(session, *accounts.span)
 
 
 def _add_commands(commands: Any) -> None:

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.models import BankMatch
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.bank.models import BankMatch
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 
 
 def link_new_grant_payments(unit: WriteUnit) -> None:

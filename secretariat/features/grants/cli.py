@@ -20,6 +20,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.grants.rules import DOSSIER_STEPS, PAYMENT_STEPS, AidType, ExpenseCategory, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 
 if TYPE_CHECKING:
     from secretariat.features.grants.rows import GrantRow
@@ -78,7 +79,7 @@ def list_grants(context: CommandContext, arguments: Any) -> None:
     """Print the grants with their status, and the totals of each year."""
     from secretariat.features.grants import text as grants_text
 
-    overview = context.app.grants.overview()
+    overview = context.app.service(GrantsService).overview()
     if arguments.json:
         echo_json({"subsidies": [_serialize_grant(row) for row in overview.rows], "years": overview.totals})
     elif not overview.rows:
@@ -105,7 +106,7 @@ def list_deadlines(context: CommandContext, arguments: Any) -> None:
     """Print the grant deadlines that are overdue or fall within 60 days."""
     from secretariat.features.grants.text import format_deadline_task
 
-    rows = context.app.grants.deadlines()
+    rows = context.app.service(GrantsService).deadlines()
     if arguments.json:
         echo_json(
             [
@@ -133,7 +134,7 @@ def show_grant(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.grants import text as grants_text
     from secretariat.features.grants.text.dossier_checklist import format_document_readiness
 
-    grant_dossier = context.app.grants.dossier(arguments.id)
+    grant_dossier = context.app.service(GrantsService).dossier(arguments.id)
     detail, row = grant_dossier.detail, grant_dossier.detail.row
     if arguments.json:
         echo_json(
@@ -194,7 +195,7 @@ def add_grant(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.grants.save_grant(
+        context.app.service(GrantsService).save_grant(
             SaveGrant(
                 funder=arguments.funder,
                 action=arguments.name,
@@ -221,7 +222,7 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
     )
 
     service, kind, amount = (
-        context.app.grants,
+        context.app.service(GrantsService),
         GrantStepKind(arguments.kind),
         _parse_optional_amount(context, arguments.amount),
     )
@@ -281,7 +282,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
     from secretariat.core.text_normalization import name_key
     from secretariat.features.grants.commands import SaveGrantExpense
 
-    detail = context.app.grants.detail(arguments.id)
+    detail = context.app.service(GrantsService).detail(arguments.id)
     shares = [share.rpartition("=")[::2] for share in arguments.shares]
     if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
         raise UserError(N_("Write each share as “Salon=30”."))
@@ -298,7 +299,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.grants.save_expense(
+        context.app.service(GrantsService).save_expense(
             SaveGrantExpense(
                 subsidy_id=detail.row.id,
                 id=existing.id if existing else None,
@@ -316,7 +317,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
 
 def attach_grant_files(context: CommandContext, arguments: Any) -> None:
     """Attach files to a step of a grant."""
-    service = context.app.grants
+    service = context.app.service(GrantsService)
     step_kind = GrantStepKind(arguments.step) if arguments.step else service.detail(arguments.id).row.dossier_step
     service.attach_files(arguments.id, step_kind, GrantDocumentKind(arguments.paper), arguments.files)
     _echo_result(context, arguments, arguments.id)
@@ -327,7 +328,7 @@ def export_grant_dossier(context: CommandContext, arguments: Any) -> None:
     target = check_document_path(
         arguments.target, ending=".pdf" if arguments.target.lower().endswith(".pdf") else ".zip"
     )
-    missing = context.app.grants.save_dossier(
+    missing = context.app.service(GrantsService).save_dossier(
         arguments.id, target, GrantStepKind(arguments.step) if arguments.step else None
     )
     if arguments.json:

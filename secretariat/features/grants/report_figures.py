@@ -1,4 +1,4 @@
-"""Supply annual report figures to the grants feature, which may not import the reports feature."""
+"""Load the figures of the annual report that funders ask for."""
 
 from __future__ import annotations
 

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.dues.hookspecs import NEXT_VOTES
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
+    from secretariat.db.change_journal import RowChange
+    from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
 
@@ -54,6 +59,29 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     yield from build_meetings_notices(unit)
     yield from build_vote_notices(unit)
     yield from build_rules_notices(unit)
+
+
+@UNDO_HANDLERS.implement(FEATURE)
+def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.meetings.minute_book.service.sign_and_seal import KEEP_SEAL, reject_unsealing
+
+    return {KEEP_SEAL: reject_unsealing}
+
+
+@UNDO_GUARDS.implement(FEATURE)
+def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    from secretariat.features.meetings.minute_book.service.undo_guard import check_replay_allowed
+    from secretariat.features.meetings.voting.service.vote_times_undo_guard import check_replay_preserves_votes
+
+    check_replay_allowed(unit, changes)
+    check_replay_preserves_votes(unit, changes)
+
+
+@NEXT_VOTES.implement(FEATURE)
+def _find_next_vote(session: Session, on: date) -> date | None:
+    from secretariat.features.meetings.queries.applicable_statutes import find_next_vote_requiring_dues
+
+    return find_next_vote_requiring_dues(session, on)
 
 
 def _add_commands(commands: Any) -> None:

@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.features.merge import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import COMMIT_VALIDATORS
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
+    from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
 
 
@@ -17,6 +18,13 @@ def _validate_commit(unit: WriteUnit) -> None:
     from secretariat.features.merge.merged_record_write_check import check_no_write_to_absorbed
 
     check_no_write_to_absorbed(unit)
+
+
+@UNDO_HANDLERS.implement(FEATURE)
+def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.merge.service import SEPARATION, undo_merge
+
+    return {SEPARATION: undo_merge}
 
 
 def _add_commands(commands: Any) -> None:

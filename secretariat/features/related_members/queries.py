@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key, split_words
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
 from secretariat.features.association.queries import load_association
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
 from secretariat.features.dues.models import Allocation, Due, Payment
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail

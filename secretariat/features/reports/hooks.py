@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.dues.hookspecs import CALL_ENCLOSURES
 from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
-    from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.db.store import Store
+    from secretariat.db.unit_of_work import ReadUnit, WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.rows import Enclosure
 
 
 @MODELS.implement(FEATURE)
@@ -27,6 +31,13 @@ def _before_commit(unit: WriteUnit) -> None:
     from secretariat.features.reports.approval_sync import sync_report_approvals
 
     sync_report_approvals(unit)
+
+
+@CALL_ENCLOSURES.implement(FEATURE)
+def _build_call_enclosures(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int]) -> Iterable[Enclosure]:
+    from secretariat.features.reports.service.member_year_summary import build_dues_call_enclosures
+
+    return build_dues_call_enclosures(store, unit, year, party_ids)
 
 
 def _add_commands(commands: Any) -> None:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date
+from dataclasses import replace
 from types import ModuleType
 from typing import TYPE_CHECKING
 
-from secretariat.features.accounting.hookspecs import VOLUNTEER_TIME
+from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
 from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.demo.context import DemoContext
-    from secretariat.features.accounting.rows import VolunteerPeriodRow
+    from secretariat.features.accounting.rows import PeriodAccounts
 
 
 @MODELS.implement(FEATURE)
@@ -23,13 +23,6 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.volunteering import models
 
     return [models]
-
-
-@VOLUNTEER_TIME.implement(FEATURE)
-def _load_volunteer_time(session: Session, first_on: date, last_on: date) -> tuple[VolunteerPeriodRow, ...]:
-    from secretariat.features.volunteering.queries import load_hours_by_rate
-
-    return load_hours_by_rate(session, first_on, last_on)
 
 
 @DEMO_STEPS.implement(FEATURE, order=60)
@@ -53,3 +46,10 @@ def _record_latest_demo_attendance(demo: DemoContext) -> None:
     from secretariat.features.volunteering.demo import record_attendance_hours
 
     record_attendance_hours(demo.app, range(compute_report_year(demo.today), demo.today.year + 1), pending_count=2)
+
+
+@PERIOD_DETAILS.implement(FEATURE)
+def _add_period_hours(session: Session, accounts: PeriodAccounts) -> PeriodAccounts:
+    from secretariat.features.volunteering.queries import load_hours_by_rate
+
+    return replace(accounts, volunteered=load_hours_by_rate(session, *accounts.span))

@@ -15,6 +15,7 @@ from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import EntryCause
 from secretariat.features.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
@@ -22,7 +23,6 @@ from secretariat.features.accounting.service import EmptyPeriodError
 from secretariat.features.accounting.text import format_gift_declaration_reminder
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, Territory
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.invoice_tax import Taxation

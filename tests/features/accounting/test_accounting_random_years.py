@@ -21,9 +21,10 @@ from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.accounting.rules.bank_discrepancy import compute_bank_discrepancy
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues import commands
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.invoice_tax import Taxation
@@ -144,7 +145,7 @@ class Treasurer:
         sample.match_bank_line(self.app, line_id, kind, payment_id=row.id)
 
     def do_find(self) -> None:
-        line_id = self.chance.choice([line.id for line in self.app.bank.lines() if line.amount > 0])
+        line_id = self.chance.choice([line.id for line in self.app.service(BankService).lines() if line.amount > 0])
         sample.match_bank_line(self.app, line_id, MatchKind.PAYMENT, party_id=self.chance.choice(self.members))
 
     def do_follow(self) -> None:
@@ -153,7 +154,8 @@ class Treasurer:
         amount = self.chance.choice((row.amount, -row.amount, -row.credit or row.amount))
         sample.statement(self.app, (self._day(), f"VIR {row.name}", amount))
         accept_first_proposals(
-            self.app, self.chance.choice([line for line in self.app.bank.unmatched_lines() if line.proposals])
+            self.app,
+            self.chance.choice([line for line in self.app.service(BankService).unmatched_lines() if line.proposals]),
         )
 
     def do_both_ways(self) -> None:
@@ -166,7 +168,11 @@ class Treasurer:
             (day, f"{back} {row.name}", -row.amount),
         )
         for line_id in self.chance.sample((last - 1, last), 2):
-            lines = [line for line in self.app.bank.unmatched_lines() if line.id == line_id and line.proposals]
+            lines = [
+                line
+                for line in self.app.service(BankService).unmatched_lines()
+                if line.id == line_id and line.proposals
+            ]
             accept_first_proposals(self.app, lines[0])
 
     def do_credit_slip(self) -> None:
@@ -175,11 +181,13 @@ class Treasurer:
         sample.match_bank_line(self.app, line_id, MatchKind.SLIP, slip_id=deposit_slip.id)
 
     def do_remove_file(self) -> None:
-        account = self.chance.choice(self.app.bank.accounts())
-        self.app.bank.remove_statement(self.chance.choice(self.app.bank.statements(account.id)).id)
+        account = self.chance.choice(self.app.service(BankService).accounts())
+        self.app.service(BankService).remove_statement(
+            self.chance.choice(self.app.service(BankService).statements(account.id)).id
+        )
 
     def do_unmatch(self) -> None:
-        self.app.bank.unmatch(self.chance.choice(self.app.bank.lines()).id)
+        self.app.service(BankService).unmatch(self.chance.choice(self.app.service(BankService).lines()).id)
 
     def do_slip(self) -> None:
         self.app.dues.create_deposit_slip([self._cheque()])
@@ -299,11 +307,13 @@ def _assert_the_bank_moves_as_its_statements_do(app: Application) -> None:
         assert not compute_bank_discrepancy(entries, lines, stories.unmatched, AccountingPeriod(YEAR.first_on, day)), (
             day
         )
-    for row in app.bank.unmatched_lines():
+    for row in app.service(BankService).unmatched_lines():
         sample.match_bank_line(app, row.id, MatchKind.CLASSED, heading=BankCategory.OTHER)
     unseen = [movement for movement in stories.unmatched if movement.on and movement.account is LedgerAccount.BANK]
     moved = sum(entry.net_amount(LedgerAccount.BANK) for entry in app.accounting.accounts(whole).entries)
-    assert moved == sum(line.amount for line in app.bank.lines()) + sum(movement.amount for movement in unseen)
+    assert moved == sum(line.amount for line in app.service(BankService).lines()) + sum(
+        movement.amount for movement in unseen
+    )
 
 
 def _assert_export_matches_screens(app: Application, archive: Path) -> None:

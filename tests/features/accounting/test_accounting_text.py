@@ -12,6 +12,7 @@ from secretariat.features.accounting.rows import AccountingDocumentKind, Closing
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.features.accounting.text import format_balance_term, format_closing_issue
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.rules import PaymentMethod
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.accounting_sample import YEAR, files_in, pay, statement
@@ -50,7 +51,7 @@ def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Applicati
     prepare_with_dues(app)
     sent = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
     for content in (*sent, sent[1]):
-        app.bank.import_file(content, file_name="../export.csv")
+        app.service(BankService).import_file(content, file_name="../export.csv")
 
     def originals(*pieces: AccountingDocumentKind) -> list[bytes]:
         app.accounting.export_archive(tmp_path / "a.zip", YEAR, pieces)

@@ -9,9 +9,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.accounting.rows import ClosingIssueKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import build_category_share, needs_explicit_choice
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_input_types import (
@@ -21,6 +21,7 @@ from secretariat.features.bank.rules.matching_input_types import (
     PastMatch,
     UnmatchedDeposit,
 )
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_shares_summary
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rows import RegistrationRow
@@ -61,8 +62,10 @@ def test_what_was_paid_at_the_door_is_found_in_its_deposit(
     assert format_shares_summary(line.proposals[0].shares) == "Atelier Facture électronique · Événement"
     accept_first_proposals(app, line)
     assert stands(app, guests) == (180, 180, 0)
-    assert not any(proposal.shares[0].registration_id for proposal in app.bank.unmatched_lines()[0].proposals)
-    app.bank.unmatch(line.id)
+    assert not any(
+        proposal.shares[0].registration_id for proposal in app.service(BankService).unmatched_lines()[0].proposals
+    )
+    app.service(BankService).unmatch(line.id)
     assert stands(app, guests) == (180, 0, 180)
 
 
@@ -85,7 +88,9 @@ def test_no_transfer_hides_cash_that_is_in_no_account(app: Application, guests: 
         app, f"24/05/2027;VIR {guests[1].name};;90,00", "25/05/2027;VIR MAIRIE;;500,00"
     )
     accept_first_proposals(app, ticket_line)
-    app.bank.match([MatchLine(line_id=stand.id, shares=(build_category_share(Decimal(500), BankCategory.EVENT),))])
+    app.service(BankService).match(
+        [MatchLine(line_id=stand.id, shares=(build_category_share(Decimal(500), BankCategory.EVENT),))]
+    )
     assert stands(app, guests) == (180, 590, 90)
 
 

@@ -12,12 +12,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
+from secretariat.features.accounting.models import BankStatement
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
-from secretariat.features.bank.models import BankStatement
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.service.statement_removal import LineStillMatchedError, SharedLinesError
 from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
 from secretariat.formats.sandboxed_readers import open_statement
@@ -48,8 +49,11 @@ def test_a_statement_comes_in_as_one_action_that_undo_takes_back(bank: Applicati
     (statement,) = taken.statements
     assert (statement.added_count, statement.total, statement.closing) == (4, Decimal("1653.78"), Decimal("2653.78"))
     assert format_bank_import_result(taken) == "4 nouvelles lignes."
-    assert next((line.booked_on, line.amount) for line in bank.bank.lines(year=2026)) == (date(2026, 3, 2), 480)
-    (account,) = bank.bank.accounts()
+    assert next((line.booked_on, line.amount) for line in bank.service(BankService).lines(year=2026)) == (
+        date(2026, 3, 2),
+        480,
+    )
+    (account,) = bank.service(BankService).accounts()
     assert (account.line_count, account.balance, account.balance_on) == (4, Decimal("2653.78"), date(2026, 3, 16))
     assert bank.history(limit=1)[0].label == "Relevé «\u00a0mars.csv\u00a0» importé"
 
@@ -71,13 +75,13 @@ def test_a_longer_file_adds_what_is_new_and_two_lines_alike_are_two(bank: Applic
     longer = APRIL + "27/04/2026;VIR SORBIER;;50,00;2853,78\n02/05/2026;VIR ORME;;100,00;2953,78\n"
     assert take(bank, longer).added_count == 2
     assert take(bank, HEADERS + "".join(longer.splitlines(keepends=True)[2:])).added_count == 0
-    assert not bank.bank.statement_issues()
+    assert not bank.service(BankService).statement_issues()
 
 
 @pytest.mark.parametrize("text", [OFX, camt("02"), LISTS["BNP, avec en-têtes"], LISTS["La Banque postale"]])
 def test_another_format_of_the_same_days_adds_nothing(bank: Application, text: str) -> None:
     take(bank, MUTUEL)
-    (account,) = bank.bank.accounts()
+    (account,) = bank.service(BankService).accounts()
     assert take(bank, text, account_id=account.id).added_count == 0
 
 
@@ -125,23 +129,23 @@ def test_a_line_that_a_later_file_holds_too_stays_when_the_first_is_taken_back(b
     take(bank, later, "mai.csv")
     with pytest.raises(SharedLinesError, match=r"mai\.csv"):
         bank.undo(entry_id)
-    first, _second = bank.bank.detail().accounts[0].statements
-    assert_undoable(bank, lambda: bank.bank.remove_statement(first.id))
-    assert [line.amount for line in bank.bank.lines()] == [50, -1]
+    first, _second = bank.service(BankService).detail().accounts[0].statements
+    assert_undoable(bank, lambda: bank.service(BankService).remove_statement(first.id))
+    assert [line.amount for line in bank.service(BankService).lines()] == [50, -1]
     assert take(bank, later).added_count == 0
 
 
 def test_a_file_whose_line_is_explained_is_not_removed(bank: Application) -> None:
     take(bank, KNOWN)
-    match_bank_line(bank, bank.bank.lines()[0].id, MatchKind.IGNORED)
+    match_bank_line(bank, bank.service(BankService).lines()[0].id, MatchKind.IGNORED)
     with pytest.raises(LineStillMatchedError, match="FRAIS"):
-        bank.bank.remove_statement(bank.bank.detail().accounts[0].statements[0].id)
+        bank.service(BankService).remove_statement(bank.service(BankService).detail().accounts[0].statements[0].id)
 
 
 def test_a_balance_of_a_day_before_the_last_lines_is_not_theirs(bank: Application) -> None:
     text = "Solde au 02/04/2026;13,00;\n\nDate;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR;50,00\n"
     take(bank, text + "18/04/2026;VIR;5?,00\n")
-    (statement_row,) = bank.bank.detail().accounts[0].statements
+    (statement_row,) = bank.service(BankService).detail().accounts[0].statements
     assert (statement_row.closing, statement_row.closing_on, statement_row.unread_count) == (63, date(2026, 4, 17), 1)
 
 
@@ -157,16 +161,16 @@ def test_credits_alone_need_no_question_where_a_balance_or_an_earlier_file_tells
 def test_the_fees_of_online_payments_are_lines_and_the_transfer_is_what_is_left(bank: Application) -> None:
     take(bank, "Date;Nom;Email;Montant;Frais\n14/04/2026;Aubert;claire@abeille.example;60,00;1,15\n")
     take(bank, "Date;Libellé;Débit;Crédit\n20/04/2026;VIR HELLOASSO;;58,85\n")
-    online, _account = bank.bank.detail().accounts
+    online, _account = bank.service(BankService).detail().accounts
     assert (online.fees, online.paid_out_on) == ((Decimal("-1.15"),), date(2026, 4, 20))
-    assert [row.is_certain for row in bank.bank.unmatched_lines()] == [False, True, True]
+    assert [row.is_certain for row in bank.service(BankService).unmatched_lines()] == [False, True, True]
 
 
 def test_one_balance_alone_does_not_say_that_nothing_is_missing(bank: Application) -> None:
     take(bank, "Solde au 27/04/2026;150,00;\n\nDate;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR;50,00\n")
-    assert not bank.bank.detail().accounts[0].has_two_balances
+    assert not bank.service(BankService).detail().accounts[0].has_two_balances
     take(bank, "Solde au 27/05/2026;148,00;\n\nDate;Libellé;Montant\n02/05/2026;FRAIS;-2,00\n")
-    assert bank.bank.detail().accounts[0].has_two_balances
+    assert bank.service(BankService).detail().accounts[0].has_two_balances
 
 
 def test_days_that_no_file_told_are_named_with_the_money(bank: Application) -> None:
@@ -190,17 +194,19 @@ def test_a_statement_of_another_account_is_added_when_the_user_says_so(bank: App
     take(bank, CFONB)
     with pytest.raises(AmbiguousAccountError, match="14889000810009876543"):
         take(bank, CFONB_FRANCS)
-    assert len(bank.bank.accounts()) == 1
+    assert len(bank.service(BankService).accounts()) == 1
     take(bank, CFONB_FRANCS, adds_account=True)
-    assert [(row.name, row.currency) for row in bank.bank.accounts()] == [
+    assert [(row.name, row.currency) for row in bank.service(BankService).accounts()] == [
         ("Compte …5678", "EUR"),
         ("Compte …5432", "XPF"),
     ]
     take(bank, CFONB.replace("99999", "99998"), adds_account=True)
-    assert bank.bank.accounts()[2].name == "Compte 999980000100012345678", "the same end at another bank"
+    assert bank.service(BankService).accounts()[2].name == "Compte 999980000100012345678", (
+        "the same end at another bank"
+    )
     with pytest.raises(AmbiguousAccountError, match="Choisissez"):
         take(bank, MUTUEL)
-    first, *_others = bank.bank.accounts()
+    first, *_others = bank.service(BankService).accounts()
     take(bank, MUTUEL, account_id=first.id)
     assert take(bank, MUTUEL.replace("16/03", "17/03")).statements[0].account == first.name, "remembered by its headers"
 
@@ -249,7 +255,7 @@ def test_a_file_that_is_cut_or_stopped_brings_nothing(bank: Application, tmp_pat
     file = tmp_path / "vide.csv"
     file.touch()
     with pytest.raises(UserError, match="vide"):
-        bank.bank.import_file(file)
+        bank.service(BankService).import_file(file)
     assert dump_tables(bank.store) == before
 
 
@@ -257,7 +263,7 @@ def test_two_seats_that_import_the_same_file_at_once_have_each_line_once(bank: A
     with other_workstation(bank) as other, ThreadPoolExecutor() as pool:
         taken = [pool.submit(take, app, MUTUEL) for app in (bank, other)]
         assert sorted(future.result().added_count for future in taken) == [0, 4]
-    assert [row.line_count for row in bank.bank.accounts()] == [4]
+    assert [row.line_count for row in bank.service(BankService).accounts()] == [4]
 
 
 def test_payments_of_helloasso_have_an_account_of_their_own(bank: Application) -> None:
@@ -268,7 +274,7 @@ def test_payments_of_helloasso_have_an_account_of_their_own(bank: Application) -
         "1;01/02/2026 14:25;Validé;Aubert;claire@abeille.example;60,00\n",
     )
     assert [statement.account for statement in taken.statements] == ["HelloAsso"]
-    assert bank.bank.lines(year=2026)[0].email == "claire@abeille.example"
+    assert bank.service(BankService).lines(year=2026)[0].email == "claire@abeille.example"
 
 
 @pytest.mark.parametrize("text", [MUTUEL, OFX, CFONB, camt(), LISTS["Shine"]])
@@ -301,8 +307,11 @@ def test_two_files_that_tell_the_same_days_otherwise_are_named(bank: Application
     (finding,) = take(bank, WHOLE, "entier.csv", answers={"twins": "other"}).findings
     assert (finding.finding.kind, finding.files) == ("different", ("entier.csv", "coupé.csv"))
     assert "VIR SORBIER, 1 200,00 € le 18/03/2026" in plain(format_statement_issue(finding))
-    bank.bank.remove_statement(bank.bank.statements(finding.account.id)[0].id)
-    assert (bank.bank.statement_issues(), [line.amount for line in bank.bank.lines()]) == ((), [-5, 900, 1200])
+    bank.service(BankService).remove_statement(bank.service(BankService).statements(finding.account.id)[0].id)
+    assert (
+        bank.service(BankService).statement_issues(),
+        [line.amount for line in bank.service(BankService).lines()],
+    ) == ((), [-5, 900, 1200])
 
 
 def test_a_total_is_no_movement_and_a_fuller_file_contradicts_nothing(bank: Application) -> None:
@@ -314,8 +323,11 @@ def test_a_total_is_no_movement_and_a_fuller_file_contradicts_nothing(bank: Appl
 @pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-8-sig"])
 def test_neither_the_encoding_nor_the_name_of_a_file_changes_what_it_tells(bank: Application, encoding: str) -> None:
     text = MUTUEL.replace("CHEQUES", "CHÈQUES")
-    assert bank.bank.import_file(text.encode(encoding), file_name="releve.pdf").added_count == 4
-    assert (bank.bank.lines()[-1].text, take(bank, text, "releve.ofx").added_count) == ("REMISE 3 CHÈQUES", 0)
+    assert bank.service(BankService).import_file(text.encode(encoding), file_name="releve.pdf").added_count == 4
+    assert (bank.service(BankService).lines()[-1].text, take(bank, text, "releve.ofx").added_count) == (
+        "REMISE 3 CHÈQUES",
+        0,
+    )
 
 
 def test_a_long_file_comes_in_block_by_block_and_a_longer_one_keeps_few_words_of_it(bank: Application) -> None:
@@ -330,7 +342,9 @@ def test_a_long_file_comes_in_block_by_block_and_a_longer_one_keeps_few_words_of
 def test_accounts_without_a_number_have_names_of_their_own_and_go_with_their_last_file(bank: Application) -> None:
     for text in (WHOLE, KNOWN):
         take(bank, text, adds_account=True)
-    first, second = bank.bank.accounts()
+    first, second = bank.service(BankService).accounts()
     assert (first.name, second.name) == ("Compte bancaire", "Compte 2")
-    assert_undoable(bank, lambda: bank.bank.remove_statement(bank.bank.statements(second.id)[0].id))
-    assert bank.bank.accounts() == (first,)
+    assert_undoable(
+        bank, lambda: bank.service(BankService).remove_statement(bank.service(BankService).statements(second.id)[0].id)
+    )
+    assert bank.service(BankService).accounts() == (first,)

@@ -10,6 +10,7 @@ from secretariat.features.bank.importing import (
     ImplausibleStatementError,
     UnansweredImportQuestionError,
 )
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_skipped_line_notices
 from tests.helpers.formats.statement_samples import CFONB_FRANCS
 from tests.helpers.services.bank import APRIL, HEADERS, KNOWN, take
@@ -52,7 +53,7 @@ def test_two_accounts_of_one_bank_are_told_apart_by_their_balances(bank: Applica
         take(bank, f"{HEADERS}27/05/2026;VIR AUBE;;10,00;{balance}\n").statements[0].account
         for balance in ("20510,00", "2813,78")
     ]
-    assert (names, bank.bank.statement_issues()) == (["Compte 2", "Compte bancaire"], ())
+    assert (names, bank.service(BankService).statement_issues()) == (["Compte 2", "Compte bancaire"], ())
 
 
 def test_a_line_that_the_bank_lengthens_is_the_same_and_another_name_is_asked(bank: Application) -> None:
@@ -75,7 +76,7 @@ def test_a_file_with_a_day_far_ahead_is_refused(bank: Application) -> None:
 
 def test_an_account_in_francs_takes_neither_euros_nor_cents(bank: Application) -> None:
     take(bank, CFONB_FRANCS)
-    (account,) = bank.bank.accounts()
+    (account,) = bank.service(BankService).accounts()
     with pytest.raises(AmbiguousAccountError, match="EUR"):
         take(bank, KNOWN.replace("Montant", "Montant euros"), account_id=account.id)
     with pytest.raises(ImplausibleStatementError, match="centimes"):
@@ -102,7 +103,7 @@ def test_balances_of_the_days_of_the_downloads_are_checked_too(bank: Application
 def test_a_file_that_is_removed_takes_its_answers_along(bank: Application) -> None:
     text = HEAD + "13/04/2026;VIR ORME;50,00\n"
     take(bank, text, answers={"sign": "out"})
-    bank.bank.remove_statement(bank.bank.detail().accounts[0].statements[0].id)
+    bank.service(BankService).remove_statement(bank.service(BankService).detail().accounts[0].statements[0].id)
     with pytest.raises(UnansweredImportQuestionError):
         take(bank, text)
 
@@ -110,4 +111,4 @@ def test_a_file_that_is_removed_takes_its_answers_along(bank: Application) -> No
 def test_the_balance_of_one_day_in_two_files_proves_nothing(bank: Application) -> None:
     for text in (KNOWN, KNOWN.replace("/04/", "/05/")):
         take(bank, f"Solde au 30/09/2026;150,00\n\n{text}", account_id=1 if text != KNOWN else None)
-    assert not bank.bank.detail().accounts[0].has_two_balances
+    assert not bank.service(BankService).detail().accounts[0].has_two_balances

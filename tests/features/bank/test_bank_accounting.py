@@ -9,14 +9,15 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
+from secretariat.features.accounting.bank_matches import BankMatchConflictError
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.accounting.rules import PeriodLockedError
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
-from secretariat.features.bank.service.match_consistency import BankMatchConflictError
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.service.match_recording import AlreadyMatchedError
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
@@ -68,7 +69,7 @@ def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Applicat
     match_bank_line(app, row.id, MatchKind.CLASSED, heading=BankCategory.GIFT)
     app.accounting.lock(date(2027, 5, 12))
     with pytest.raises(PeriodLockedError):
-        app.bank.unmatch(row.id)
+        app.service(BankService).unmatch(row.id)
 
 
 @pytest.mark.parametrize("day", [3, 14])
@@ -79,7 +80,7 @@ def test_a_transfer_typed_beside_its_locked_line_is_said_to_be_twice_until_it_is
     pay(app, brume, 600, date(2027, 5, day))
     app.accounting.lock(LOCKED.last_on)
     assert {gap.lack: gap.amount for gap in app.accounting.accounts(YEAR).gaps}[ClosingIssueKind.TWICE] == 600
-    accept_first_proposals(app, *app.bank.unmatched_lines())
+    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
     assert balances(app) == (600, 0, 1500)
     assert {ClosingIssueKind.TWICE, ClosingIssueKind.LINES}.isdisjoint(
         gap.lack for gap in app.accounting.accounts(YEAR).gaps
@@ -94,7 +95,7 @@ def test_a_typed_transfer_takes_the_day_of_the_bank_as_long_as_it_is_matched(
     (row,) = import_bank_lines(app, BRUME)
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert [balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, last)))[0] for last in (2, 3)] == [0, 600]
-    app.bank.unmatch(row.id)
+    app.service(BankService).unmatch(row.id)
     assert (app.dues.payments()[0].paid_on.day, balances(app)) == (day, (1200, -600, 1500))
 
 
@@ -104,8 +105,12 @@ def test_a_bounce_that_is_decided_again_leaves_the_cheque_good(app: Application,
     (row,) = import_bank_lines(app, f"{day:02d}/05/2027;CHQ IMPAYE 5177729;600,00;")
     before = balances(app)
     accept_first_proposals(app, row)
-    assert_undoable(app, lambda: app.bank.unmatch(row.id))
-    assert (app.dues.payments()[0].cancelled_on, balances(app), app.bank.unmatched_lines()) == (None, before, (row,))
+    assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
+    assert (app.dues.payments()[0].cancelled_on, balances(app), app.service(BankService).unmatched_lines()) == (
+        None,
+        before,
+        (row,),
+    )
 
 
 def test_the_number_of_another_cheque_speaks_against_a_bounce(app: Application, brume: int) -> None:
@@ -147,7 +152,10 @@ def test_a_payment_that_is_cancelled_lets_its_line_wait_again(app: Application, 
         pay(app, brume, 600, date(2027, 5, 14))
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
     assert_undoable(app, lambda: cancel(app))
-    assert (len(app.bank.unmatched_lines()), app.dues.payments()[0].cancel_reason) == (1, "Mauvais adhérent")
+    assert (len(app.service(BankService).unmatched_lines()), app.dues.payments()[0].cancel_reason) == (
+        1,
+        "Mauvais adhérent",
+    )
     assert balances(app) == balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20))) == (600, -600, 2100)
 
 
@@ -178,12 +186,12 @@ def test_money_out_pays_a_credit_back_once(app: Application, brume: int, amount:
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert (app.dues.payment_draft(brume).credit, balances(app)) == (280 - amount, (880 - amount, 0, 1500))
     assert app.accounting.accounts(YEAR).lines[-1].pieces == (paid.number,)
-    assert app.bank.matched_lines()[-1].shares[0].name == "Atelier Brume"
+    assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
     (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
     again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
     with pytest.raises(AlreadyMatchedError if is_typed else ValidationError):
-        app.bank.match([MatchLine(line_id=other.id, shares=(again,))])
-    assert_undoable(app, lambda: app.bank.unmatch(row.id))
+        app.service(BankService).match([MatchLine(line_id=other.id, shares=(again,))])
+    assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
     assert app.dues.payment_draft(brume).credit == (0 if is_typed else 280)
 
 
@@ -232,7 +240,7 @@ def test_a_payment_that_went_back_still_has_its_coming_and_is_never_paid_anew_fo
     if is_typed:
         end(app, ending)
     accept_first_proposals(app, import_bank_lines(app, CAME, WENT[ending])[1])
-    (row,) = app.bank.unmatched_lines()
+    (row,) = app.service(BankService).unmatched_lines()
     assert not row.is_certain
     accept_first_proposals(app, row)
     assert (len(app.dues.payments()), lacks(app)) == (1, {})
@@ -245,7 +253,7 @@ def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app
     (row,) = import_bank_lines(app, WENT[PaymentReversal.BOUNCED])
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert balances(app, until(8))[2] == 2100
-    app.bank.unmatch(row.id)
+    app.service(BankService).unmatch(row.id)
     assert balances(app, until(8))[2] == 1500
 
 
@@ -304,8 +312,8 @@ def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application,
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert (balances(app), lacks(app)) == ((-100, 0, 2100), {})
     with pytest.raises(PaymentNotEditableError, match="reste"):
-        app.bank.unmatch(row.id - 1)
-    app.bank.unmatch(row.id)
+        app.service(BankService).unmatch(row.id - 1)
+    app.service(BankService).unmatch(row.id)
     assert balances(app) == (-100, 700, 1500)
 
 
@@ -342,7 +350,7 @@ def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Applicati
     pay(app, brume, 600, THIRD)
     import_bank_lines(app, BRUME)
     app.accounting.lock(LOCKED.last_on)
-    accept_first_proposals(app, *app.bank.unmatched_lines())
+    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
     assert (lacks(app, LOCKED), lacks(app, OPEN)) == (
         {ClosingIssueKind.BANK_DIFFERENCE: 600, ClosingIssueKind.LATER: 600},
         {},
@@ -372,13 +380,13 @@ def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_
     deposit_slip = app.dues.create_deposit_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
     (row,) = import_bank_lines(app, "05/05/2027;REMISE CHEQUES;;600,00")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    app.bank.unmatch(row.id)
+    app.service(BankService).unmatch(row.id)
     assert app.dues.deposit_slips()[0].deposited_on == app.today
     accept_first_proposals(app, row)
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
     assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 0, 1500), (600, 0, 1500), (0, 0, 2100)]
     assert [cheque.unpaid_on for cheque in app.accounting.accounts(YEAR).cheques] == [date(2027, 5, 8)]
-    app.bank.unmatch(row.id)
+    app.service(BankService).unmatch(row.id)
     with pytest.raises(DepositSlipFinalError, match="impayé"):
         app.dues.undo_deposit_slip(deposit_slip.id)
 

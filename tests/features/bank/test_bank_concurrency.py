@@ -10,6 +10,7 @@ from sqlalchemy import text
 
 from secretariat.application import Application
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.service.match_recording import AlreadyMatchedError
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
@@ -33,4 +34,4 @@ def test_the_second_seat_waits_for_the_first_and_is_told_who_was_quicker(
         assert accept_first_proposals(app, *rows) == 900
         with pytest.raises(AlreadyMatchedError, match="Camille Morel"):
             second[0].result()
-    assert (len(app.dues.payments()), app.bank.unmatched_lines()) == (2, ())
+    assert (len(app.dues.payments()), app.service(BankService).unmatched_lines()) == (2, ())

@@ -11,12 +11,14 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError, ValidationError
+from secretariat.features.accounting.bank_matches import PaymentReversedError
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, build_category_share
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.service.match_recording import AlreadyMatchedError
-from secretariat.features.bank.service.reconciliation import LineNotMatchedError, PaymentReversedError
+from secretariat.features.bank.service.reconciliation import LineNotMatchedError
 from secretariat.features.bank.text import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.models import DepositSlip
@@ -44,7 +46,7 @@ def owed(app: Application, on: date | None = None) -> dict[str, Decimal]:
 
 
 def match_line(app: Application, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
-    app.bank.match([MatchLine(line_id=row.id, shares=shares)])
+    app.service(BankService).match([MatchLine(line_id=row.id, shares=shares)])
 
 
 def pays(party_id: int, amount: int) -> BankLineShare:
@@ -64,16 +66,16 @@ def test_the_certain_lines_are_one_step_that_undo_takes_back_and_redo_makes_agai
     rows = import_bank_lines(app, BRUME, CAILLOU)
     assert all(row.is_certain for row in rows)
     assert accept_first_proposals(app, *rows) == 900
-    assert (owed(app), app.bank.unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert (owed(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
     assert [(payment.paid_on.day, payment.allocated_to) for payment in app.dues.payments()] == [
         (4, "COT-2027-0002"),
         (3, "COT-2027-0001"),
     ]
     app.undo()
-    assert (sum(owed(app).values()), app.bank.unmatched_lines()) == (2100, rows)
+    assert (sum(owed(app).values()), app.service(BankService).unmatched_lines()) == (2100, rows)
     assert all(payment.cancelled_on for payment in app.dues.payments())
     app.redo()
-    assert (owed(app), app.bank.unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert (owed(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
 
 
 def test_a_batch_of_which_one_due_was_paid_meanwhile_records_nothing(app: Application, members: dict[str, int]) -> None:
@@ -104,7 +106,7 @@ def test_a_payment_that_was_cancelled_meanwhile_explains_no_line(app: Applicatio
     app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
     with pytest.raises(ValidationError, match="annulé"):
         accept_first_proposals(app, row)
-    assert app.bank.unmatched_lines()[0].proposals[0].shares[0].due_id
+    assert app.service(BankService).unmatched_lines()[0].proposals[0].shares[0].due_id
 
 
 def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembered(
@@ -122,8 +124,8 @@ def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembere
     assert (payment.party_id, payment.amount, owed(app)) == (None, 900, {"Atelier Brume": 600, "Nacelle": 600})
     (again,) = import_bank_lines(app, "20/05/2027;VIR CASSIN PARTICIPATIONS;;600,00")
     assert again.proposals[0].shares[0].party_id == members["Nacelle"]
-    assert_undoable(app, lambda: app.bank.forget(row.id))
-    assert app.bank.unmatched_lines()[0].proposals[0].score < again.proposals[0].score
+    assert_undoable(app, lambda: app.service(BankService).forget(row.id))
+    assert app.service(BankService).unmatched_lines()[0].proposals[0].score < again.proposals[0].score
 
 
 def test_what_one_member_pays_too_much_is_its_credit(app: Application, members: dict[str, int]) -> None:
@@ -149,7 +151,7 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
         with pytest.raises(ValidationError, match=sentence):
             match_line(app, row, *shares)
     with pytest.raises(NotFoundError):
-        app.bank.match([MatchLine(line_id=row.id + 1, shares=(pays(brume, 600),))])
+        app.service(BankService).match([MatchLine(line_id=row.id + 1, shares=(pays(brume, 600),))])
     assert dump_tables(app.store) == before
 
 
@@ -169,8 +171,10 @@ def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Applica
     accept_first_proposals(app, *import_bank_lines(app, "20/05/2027;VIR EMIS ATELIER BRUME REMBOURSEMENT;600,00;"))
     assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in owed(app)) == (0, False)
     with pytest.raises(PaymentReversedError, match="20/05/2027"):
-        app.bank.unmatch(twice.id)
-    assert_undoable(app, lambda: app.bank.unmatch(max(row.id for row in app.bank.matched_lines())))
+        app.service(BankService).unmatch(twice.id)
+    assert_undoable(
+        app, lambda: app.service(BankService).unmatch(max(row.id for row in app.service(BankService).matched_lines()))
+    )
     assert not any(payment.cancelled_on for payment in app.dues.payments())
     assert app.dues.payment_draft(members["Brume"]).credit == 600
 
@@ -178,16 +182,16 @@ def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Applica
 def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Application, members: object) -> None:
     brume, odd = import_bank_lines(app, BRUME, "09/05/2027;ECRITURE TECHNIQUE;0,01;")
     with pytest.raises(LineNotMatchedError):
-        app.bank.unmatch(brume.id)
+        app.service(BankService).unmatch(brume.id)
     assert_undoable(app, lambda: match_line(app, odd, BankLineShare(MatchKind.IGNORED, odd.line.amount)))
     accept_first_proposals(app, brume)
-    (account,) = app.bank.detail().accounts
+    (account,) = app.service(BankService).detail().accounts
     assert [(row.shares[0].kind, row.matched_by) for row in account.matched] == [
         (MatchKind.PAYMENT, "Camille Morel"),
         (MatchKind.IGNORED, "Camille Morel"),
     ]
-    assert_undoable(app, lambda: app.bank.unmatch(brume.id))
-    assert (owed(app)["Atelier Brume"], app.bank.unmatched_lines()) == (600, (brume,))
+    assert_undoable(app, lambda: app.service(BankService).unmatch(brume.id))
+    assert (owed(app)["Atelier Brume"], app.service(BankService).unmatched_lines()) == (600, (brume,))
 
 
 def test_of_two_seats_that_accept_the_same_lines_at_once_one_is_told(app: Application, members: object) -> None:
@@ -227,7 +231,7 @@ def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_paym
 ) -> None:
     payment_id = typed(app, members["Nacelle"])
     (row,) = import_bank_lines(app, "04/05/2027;VIR FIDUCIAIRE;;600,00")
-    proposals = app.bank.proposals_for(row.id, members["Nacelle"])
+    proposals = app.service(BankService).proposals_for(row.id, members["Nacelle"])
     assert [(proposal.shares[0].payment_id, proposal.shares[0].left) for proposal in proposals] == [
         (payment_id, None),
         (None, 0),
@@ -256,25 +260,31 @@ def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_e
         "Montant tarif\n1;14/05/2027 14:25;Validé;Aubert;Léo;claire@abeille.example;Cotisation;60,00\n",
         encoding="utf-8",
     )
-    app.bank.import_file(orders)
-    assert (app.bank.unmatched_lines()[0].proposals, app.bank.detail().accounts[0].paid_out_on) == ((), None)
+    app.service(BankService).import_file(orders)
+    assert (
+        app.service(BankService).unmatched_lines()[0].proposals,
+        app.service(BankService).detail().accounts[0].paid_out_on,
+    ) == ((), None)
     app.imports.import_file(orders)
     rows = import_bank_lines(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
     assert [row.is_certain for row in rows] == [True, True]
     accept_first_proposals(app, *rows)
     (payment,) = app.dues.payments()
     assert (payment.name, payment.allocated_to, payment.credit) == ("Léo Aubert", "COT-2027-0004", 0)
-    assert app.bank.detail().accounts[0].paid_out_on == date(2027, 5, 25)
+    assert app.service(BankService).detail().accounts[0].paid_out_on == date(2027, 5, 25)
     app.undo()
-    assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.bank.unmatched_lines()]) == (60, [True, True])
+    assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.service(BankService).unmatched_lines()]) == (
+        60,
+        [True, True],
+    )
 
 
 def test_an_account_in_another_currency_is_shown_in_it_and_pays_no_dues(
     app: Application, members: dict[str, int]
 ) -> None:
     text = "Date;Libellé;Montant;Devise\n23/05/2027;VIR ATELIER BRUME;600,00;CHF\n24/05/2027;X;-1,00;CHF\n"
-    app.bank.import_file(text.encode())
-    row = app.bank.unmatched_lines()[0]
+    app.service(BankService).import_file(text.encode())
+    row = app.service(BankService).unmatched_lines()[0]
     assert (row.proposals, format_bank_amount(row.line.amount, row.currency)) == ((), "600,00\u00a0CHF")
     with pytest.raises(ValidationError, match="autre monnaie"):
         match_line(app, row, pays(members["Brume"], 600))

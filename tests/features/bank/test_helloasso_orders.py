@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.members.importing.rows import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals
@@ -30,12 +31,12 @@ Raison sociale;Campagne;Moyen de paiement
 def orders(app: Application, tmp_path: Path) -> Path:
     prepare_with_dues(app)
     (file := tmp_path / "paiements.csv").write_text(ORDERS, encoding="utf-8")
-    app.bank.import_file(file)
+    app.service(BankService).import_file(file)
     return file
 
 
 def join(app: Application, orders: Path) -> None:
-    payers = tuple(row.line.email for row in app.bank.detail().accounts[0].unknown_payer_lines)
+    payers = tuple(row.line.email for row in app.service(BankService).detail().accounts[0].unknown_payer_lines)
     source = app.imports.read_source(orders, payers=payers)
     report = app.imports.preview(source)
     assert [(line.line, line.name) for line in report.lines] == [(4, "Sureau SAS"), (5, "Hugo Odin")]
@@ -45,7 +46,7 @@ def join(app: Application, orders: Path) -> None:
 def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: Application, orders: Path) -> None:
     join(app, orders)
     assert app.dues.payments() == (), "the money is the bank's to record"
-    row = app.bank.unmatched_lines()[1]
+    row = app.service(BankService).unmatched_lines()[1]
     assert (row.proposals[0].shares[0].is_called, row.is_certain) == (True, False)
     accept_first_proposals(app, row)
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
@@ -58,15 +59,17 @@ def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: A
 
 def test_an_order_is_the_same_once_it_was_paid_out(app: Application, orders: Path) -> None:
     later = ORDERS.replace(";Non;", ";Oui;").replace("Adhésion 2027", "Adhésions")
-    assert app.bank.import_file(later.encode()).added_count == 0
-    assert app.bank.import_file(ORDERS.replace("\n4;", "\n5;").encode()).added_count == 1, "another order"
+    assert app.service(BankService).import_file(later.encode()).added_count == 0
+    assert app.service(BankService).import_file(ORDERS.replace("\n4;", "\n5;").encode()).added_count == 1, (
+        "another order"
+    )
 
 
 def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: Application, orders: Path) -> None:
-    accept_first_proposals(app, app.bank.unmatched_lines()[0])
+    accept_first_proposals(app, app.service(BankService).unmatched_lines()[0])
     later = ORDERS.replace("12:00;Payé", "12:00;Remboursé").replace("Refusé", "Remboursé").encode()
-    assert [app.bank.import_file(later).added_count for _twice in range(2)] == [1, 0]
-    (row,) = (row for row in app.bank.unmatched_lines() if row.line.amount < 0)
+    assert [app.service(BankService).import_file(later).added_count for _twice in range(2)] == [1, 0]
+    (row,) = (row for row in app.service(BankService).unmatched_lines() if row.line.amount < 0)
     assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)
     accept_first_proposals(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
@@ -91,8 +94,8 @@ def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
 ) -> None:
     """TRE-02."""
     prepare_with_dues(app)
-    app.bank.import_file(payment_export(campaign_type))
-    (row,) = app.bank.unmatched_lines()
+    app.service(BankService).import_file(payment_export(campaign_type))
+    (row,) = app.service(BankService).unmatched_lines()
     assert [share.heading for proposal in row.proposals for share in proposal.shares] == [heading]
     assert not row.is_certain
 
@@ -103,8 +106,8 @@ def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
 ) -> None:
     """TRE-02."""
     prepare_with_dues(app)
-    app.bank.import_file(payment_export("Adhésion", extra_gift=extra_gift))
-    dues, *others = app.bank.unmatched_lines()[0].proposals[0].shares
+    app.service(BankService).import_file(payment_export("Adhésion", extra_gift=extra_gift))
+    dues, *others = app.service(BankService).unmatched_lines()[0].proposals[0].shares
     assert (dues.kind, dues.amount, dues.left) == (MatchKind.PAYMENT, 600, 0)
     assert [(share.heading, share.amount) for share in others] == gift_shares
 
@@ -112,14 +115,14 @@ def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
 def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Application) -> None:
     prepare_with_dues(app)
     without_reference = (payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
-    assert [app.bank.import_file(export).added_count for export in without_reference] == [1, 0]
+    assert [app.service(BankService).import_file(export).added_count for export in without_reference] == [1, 0]
 
 
 def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Application) -> None:
     """TRE-02."""
     prepare_with_dues(app)
-    app.bank.import_file(payment_export("Adhésion", price=580, extra_gift=20))
-    (row,) = app.bank.unmatched_lines()
+    app.service(BankService).import_file(payment_export("Adhésion", price=580, extra_gift=20))
+    (row,) = app.service(BankService).unmatched_lines()
     assert [(share.heading, share.amount) for share in row.proposals[0].shares] == [
         (None, 580),
         (BankCategory.GIFT, 20),

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankMatchProposal,

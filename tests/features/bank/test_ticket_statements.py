@@ -12,9 +12,10 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import store_attachment
+from secretariat.features.accounting.models import BankStatement
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.bank.models import BankStatement
 from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
 from tests.helpers.services.bank_sample import accept_first_proposals
@@ -36,8 +37,8 @@ ORDER = (
 
 
 def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[ReconciliationLineRow]:
-    app.bank.import_file(encode_lines(headers, *lines), file_name="billets.csv")
-    return sorted(app.bank.unmatched_lines(), key=lambda match_row: match_row.id)
+    app.service(BankService).import_file(encode_lines(headers, *lines), file_name="billets.csv")
+    return sorted(app.service(BankService).unmatched_lines(), key=lambda match_row: match_row.id)
 
 
 def proposed_registration_ids(line: ReconciliationLineRow) -> list[int | None]:
@@ -65,7 +66,7 @@ def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None
         accept_first_proposals(app, match_row)
     assert (
         [row.paid for row in registrations_by_name(app, event_id).values()],
-        proposed_registration_ids(*app.bank.unmatched_lines()),
+        proposed_registration_ids(*app.service(BankService).unmatched_lines()),
     ) == ([45, 45], [None])
 
 
@@ -96,7 +97,7 @@ def test_an_unknown_ticket_pays_neither_dues_nor_the_place_of_who_ordered_it_for
 def test_who_bought_a_ticket_is_not_offered_as_a_member(app: Application) -> None:
     prepare_workshop(app)
     banked(app, ticket(5, "Ulysse Perrot", "u@mairie.example", tariff="Non adhérent"))
-    assert app.bank.detail().accounts[0].unknown_payer_lines == []
+    assert app.service(BankService).detail().accounts[0].unknown_payer_lines == []
 
 
 def test_a_line_above_its_ticket_is_asked_about_and_leaves_nothing_to_give_back(app: Application) -> None:
@@ -195,7 +196,7 @@ def test_an_order_does_not_come_once_by_its_tickets_and_again_by_its_payment(app
     banked(app, *first[1:], headers=first[0])
     with pytest.raises(UserError, match="commande 6 "):
         banked(app, *second[1:], headers=second[0])
-    assert sum(match_row.line.amount for match_row in app.bank.unmatched_lines()) == 90
+    assert sum(match_row.line.amount for match_row in app.service(BankService).unmatched_lines()) == 90
 
 
 def test_a_form_that_asks_another_question_brings_its_new_orders_only(app: Application) -> None:

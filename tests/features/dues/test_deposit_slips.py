@@ -16,8 +16,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.service.duplicate_payments import DuplicateChequeError

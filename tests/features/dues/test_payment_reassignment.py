@@ -9,8 +9,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AssignPayment, CancelPayment
 from secretariat.features.dues.rules import PartlyRefundedError, PaymentMethod
 from secretariat.features.dues.service.payments import PaymentCancelledError
@@ -52,7 +53,7 @@ def test_a_cheque_whose_deposit_slip_the_bank_credited_is_the_other_members_from
     )
     assert paid(app, MARCH) == paid(app, app.today) == {right: 200}
     assert moves(app, LedgerAccount.BANK) == bank
-    assert app.bank.unmatched_lines() == ()
+    assert app.service(BankService).unmatched_lines() == ()
 
 
 def test_what_nobody_was_known_for_finds_its_member_and_the_rest_is_his_credit(app: Application) -> None:

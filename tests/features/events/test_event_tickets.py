@@ -13,6 +13,7 @@ from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.match_proposal_types import MatchProof
+from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets_and_participant_import import (
     EditRegistration,
@@ -139,8 +140,8 @@ def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Applica
     else:
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
     headers = "Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
-    app.bank.import_file(encode_lines(headers, order), file_name="paiements.csv")
-    (line,) = app.bank.unmatched_lines()
+    app.service(BankService).import_file(encode_lines(headers, order), file_name="paiements.csv")
+    (line,) = app.service(BankService).unmatched_lines()
     assert line.proposals[0].proof is MatchProof.TICKET
     accept_first_proposals(app, line)
     import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
@@ -159,7 +160,7 @@ def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app:
         [45, 45],
         debts,
     )
-    app.bank.unmatch(line.id)
+    app.service(BankService).unmatch(line.id)
     assert [registration.paid for registration in app.events.registrations(event_id)] == [45, 0]
 
 
@@ -244,9 +245,11 @@ def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
     ):
         with pytest.raises(PeriodLockedError):
             change()
-    app.bank.import_file("Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv")
-    (line,) = app.bank.unmatched_lines()
-    app.bank.match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
+    app.service(BankService).import_file(
+        "Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv"
+    )
+    (line,) = app.service(BankService).unmatched_lines()
+    app.service(BankService).match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
     assert any(payment.is_at_bank for payment in again(app, row).payments)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
     assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90

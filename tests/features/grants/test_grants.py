@@ -19,11 +19,12 @@ from secretariat.core.errors import DuplicatePaymentError, NotFoundError, StaleR
 from secretariat.core.routes import GrantsRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.association.models import Association, StatuteText
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.service import BankService
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dashboard.todos import DashboardContext, MemberFigures
@@ -40,6 +41,7 @@ from secretariat.features.grants.commands import (
 from secretariat.features.grants.queries.grant_details import load_accounts_votes
 from secretariat.features.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.service.base_service import GrantSettledError
 from secretariat.features.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
@@ -74,17 +76,19 @@ def settings(app: Application, **values: object) -> None:
 
 def pay(app: Application, id_: int, amount: int | str, **other: Any) -> int:
     values = {"done_on": PAID_ON} | other
-    return app.grants.save_instalment(SaveGrantInstalment(subsidy_id=id_, amount=Decimal(amount), **values))
+    return app.service(GrantsService).save_instalment(
+        SaveGrantInstalment(subsidy_id=id_, amount=Decimal(amount), **values)
+    )
 
 
 def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> int:
     values = {"nature": ExpenseCategory.STAFF, "year": 2026, "shares": (("Animation", 100),)} | other
     command = SaveGrantExpense(subsidy_id=id_, label=label, paid=Decimal(paid), planned=Decimal(planned), **values)
-    return app.grants.save_expense(command)
+    return app.service(GrantsService).save_expense(command)
 
 
 def render(app: Application, id_: int, on: date | None = TODAY) -> None:
-    app.grants.set_step_dates(SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REPORT, done_on=on))
+    app.service(GrantsService).set_step_dates(SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REPORT, done_on=on))
 
 
 def plain(text: str) -> str:
@@ -93,15 +97,19 @@ def plain(text: str) -> str:
 
 def cautions(app: Application, id_: int) -> str:
     return plain(
-        " | ".join(" ".join(caution[1:]) for caution in grants_text.iter_grant_warnings(app.grants.detail(id_)))
+        " | ".join(
+            " ".join(caution[1:]) for caution in grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))
+        )
     )
 
 
 def classed(app: Application, amount: int, day: str = "2026-04-03", text: str = "PAIERIE") -> int:
-    app.bank.import_file(f"Date;Libellé;Débit;Crédit\n{day};VIR {text};;{amount}.00".encode(), file_name="r.csv")
-    line_id = app.bank.unmatched_lines()[0].id
+    app.service(BankService).import_file(
+        f"Date;Libellé;Débit;Crédit\n{day};VIR {text};;{amount}.00".encode(), file_name="r.csv"
+    )
+    line_id = app.service(BankService).unmatched_lines()[0].id
     share = BankLineShare(MatchKind.CLASSED, Decimal(amount), heading=BankCategory.GRANT)
-    app.bank.match([MatchLine(line_id=line_id, shares=(share,))])
+    app.service(BankService).match([MatchLine(line_id=line_id, shares=(share,))])
     return line_id
 
 
@@ -118,7 +126,7 @@ def assembly(app: Application, held_on: date, *documents: str) -> int:
 
 
 def test_each_step_moves_a_grant_on_and_can_be_undone(app: Application) -> None:
-    service, id_ = app.grants, assert_undoable(app, lambda: asked(app, year_from=2027))
+    service, id_ = app.service(GrantsService), assert_undoable(app, lambda: asked(app, year_from=2027))
     steps: list[Callable[[], object]] = [
         lambda: service.set_step_dates(
             SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REQUEST, done_on=date(2025, 10, 14))
@@ -174,7 +182,10 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     ),
     "no day": (lambda _app, id_: RecordGrantDecision(subsidy_id=id_, granted=Decimal(1)), "done_on"),
     "no answer": (lambda _app, id_: RecordGrantDecision(subsidy_id=id_, done_on=TODAY), "granted"),
-    "refused once paid": (lambda app, id_: app.grants.record_decision(RecordGrantDecision(subsidy_id=id_)), "granted"),
+    "refused once paid": (
+        lambda app, id_: app.service(GrantsService).record_decision(RecordGrantDecision(subsidy_id=id_)),
+        "granted",
+    ),
     "a ceiling of 101": (lambda _app, id_: RecordGrantAgreement(subsidy_id=id_, cap_percent=101), "cap_percent"),
     "done tomorrow": (lambda app, id_: render(app, id_, date(2027, 6, 2)), "done_on"),
     "paid before granted": (lambda app, id_: pay(app, id_, 1, done_on=date(2026, 1, 11)), "done_on"),
@@ -192,17 +203,19 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "one action twice": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("a", 1), ("A", 1))), "shares"),
     "not its own": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Salon", 5),)), "shares"),
     "a novel": (lambda _app, id_: SaveGrantAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
-    "deleted with payments": (lambda app, id_: app.grants.remove_grant(id_), ""),
-    "nothing to carry": (lambda app, id_: app.grants.copy_last_year_expenses(id_), ""),
+    "deleted with payments": (lambda app, id_: app.service(GrantsService).remove_grant(id_), ""),
+    "nothing to carry": (lambda app, id_: app.service(GrantsService).copy_last_year_expenses(id_), ""),
     "a payment that is gone": (lambda app, id_: pay(app, id_, 1, id=99), ""),
     "two conventions": (
-        lambda app, id_: app.grants.attach_contents(
+        lambda app, id_: app.service(GrantsService).attach_contents(
             id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [("a", b"1"), ("b", b"2")]
         ),
         "",
     ),
     "a foreign paper": (
-        lambda app, id_: app.grants.attach_contents(id_, GrantStepKind.REQUEST, GrantDocumentKind.STORY, [("a", b"1")]),
+        lambda app, id_: app.service(GrantsService).attach_contents(
+            id_, GrantStepKind.REQUEST, GrantDocumentKind.STORY, [("a", b"1")]
+        ),
         "",
     ),
 }
@@ -223,12 +236,16 @@ def test_what_cannot_be_is_refused_at_its_field_and_changes_nothing(app: Applica
 def test_nothing_is_paid_signed_or_rendered_before_it_is_granted(app: Application) -> None:
     id_ = asked(app)
     signing = RecordGrantAgreement(subsidy_id=id_, done_on=TODAY)
-    for do in (lambda: pay(app, id_, 1), lambda: render(app, id_), lambda: app.grants.record_agreement(signing)):
+    for do in (
+        lambda: pay(app, id_, 1),
+        lambda: render(app, id_),
+        lambda: app.service(GrantsService).record_agreement(signing),
+    ):
         with pytest.raises(UserError, match="accordé"):
             do()
-    assert_undoable(app, lambda: app.grants.remove_grant(id_))
+    assert_undoable(app, lambda: app.service(GrantsService).remove_grant(id_))
     with pytest.raises(NotFoundError):
-        app.grants.detail(id_)
+        app.service(GrantsService).detail(id_)
 
 
 def test_francs_have_no_decimals(app: Application) -> None:
@@ -243,15 +260,17 @@ def test_francs_have_no_decimals(app: Application) -> None:
 
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
     spend(app, id_ := granted(app), "Salaires", 10)
-    shown, cost = row(app, id_), app.grants.detail(id_).costs[0]
+    shown, cost = row(app, id_), app.service(GrantsService).detail(id_).costs[0]
     with other_workstation(app) as other:
         render(other, id_)
         spend(other, id_, "Salaires", 10, id=cost.id, shares=(("Animation", 50),))
     for late in (
-        lambda: app.grants.set_step_dates(
+        lambda: app.service(GrantsService).set_step_dates(
             SetGrantStepDates(subsidy_id=id_, version=shown.version, kind=GrantStepKind.REPORT)
         ),
-        lambda: app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, version=shown.version, answers={})),
+        lambda: app.service(GrantsService).save_answers(
+            SaveGrantAnswers(subsidy_id=id_, version=shown.version, answers={})
+        ),
         lambda: spend(app, id_, "Salaires", 10, id=cost.id, version=cost.version),
     ):
         with pytest.raises(StaleRecordError):
@@ -268,7 +287,7 @@ def test_a_line_classed_as_a_grant_pays_the_instalment_of_its_amount_as_long_as_
     app.redo()
     classed(app, 48_000, "2027-05-20")
     assert (row(app, id_).awaited, row(app, id_).step(GrantStepKind.BALANCE).amount) == (0, 48_000)
-    app.bank.unmatch(line_id)
+    app.service(BankService).unmatch(line_id)
     assert row(app, id_).received == 48_000
 
 
@@ -276,21 +295,21 @@ def test_a_payment_that_was_typed_is_not_counted_again_with_its_line(app: Applic
     id_ = granted(app)
     pay(app, id_, 60_000, done_on=date(2026, 4, 1))
     classed(app, 60_000)
-    assert (row(app, id_).received, app.grants.overview().unlinked_lines) == (60_000, ())
+    assert (row(app, id_).received, app.service(GrantsService).overview().unlinked_lines) == (60_000, ())
 
 
 def test_a_line_that_fits_two_grants_waits_to_be_tied_and_pays_one(app: Application) -> None:
     one, other = granted(app, 5000), granted(app, 5000, funder="État")
     line_id = classed(app, 5000)
-    assert [line.id for line in app.grants.overview().unlinked_lines] == [line_id]
-    step_id = app.grants.save_instalment(SaveGrantInstalment(subsidy_id=one, line_id=line_id))
+    assert [line.id for line in app.service(GrantsService).overview().unlinked_lines] == [line_id]
+    step_id = app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=one, line_id=line_id))
     with pytest.raises(ValidationError):
-        app.grants.save_instalment(SaveGrantInstalment(subsidy_id=other, line_id=line_id))
-    assert [(receipt.funder, receipt.amount) for receipt in app.grants.received_in(PAID_ON, PAID_ON)] == [
-        ("Région", 5000)
-    ]
-    assert_undoable(app, lambda: app.grants.remove_instalment(step_id))
-    assert app.grants.overview().unlinked_lines
+        app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=other, line_id=line_id))
+    assert [
+        (receipt.funder, receipt.amount) for receipt in app.service(GrantsService).received_in(PAID_ON, PAID_ON)
+    ] == [("Région", 5000)]
+    assert_undoable(app, lambda: app.service(GrantsService).remove_instalment(step_id))
+    assert app.service(GrantsService).overview().unlinked_lines
 
 
 def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
@@ -302,13 +321,20 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
             "3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %"
         )
     spend(app, id_, "Salles", 30_500, id=cost_id, shares=(*shares[:2], ("Siège", 10)))
-    assert (cautions(app, id_), app.grants.detail(id_).actual_cost, app.grants.detail(fair).actual_cost) == (
+    assert (
+        cautions(app, id_),
+        app.service(GrantsService).detail(id_).actual_cost,
+        app.service(GrantsService).detail(fair).actual_cost,
+    ) == (
         "",
         18_300,
         9150,
     )
-    assert_undoable(app, lambda: app.grants.remove_expense(id_, cost_id))
-    assert (app.grants.detail(id_).costs, app.grants.detail(fair).actual_cost) == ((), 9150)
+    assert_undoable(app, lambda: app.service(GrantsService).remove_expense(id_, cost_id))
+    assert (app.service(GrantsService).detail(id_).costs, app.service(GrantsService).detail(fair).actual_cost) == (
+        (),
+        9150,
+    )
 
 
 def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
@@ -317,8 +343,11 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     file.write_text(
         "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
     )
-    assert assert_undoable(app, lambda: app.grants.import_expenses(id_, file)) == 2
-    costs = [(cost.label, cost.nature, cost.own.kept, cost.own.planned) for cost in app.grants.detail(id_).costs]
+    assert assert_undoable(app, lambda: app.service(GrantsService).import_expenses(id_, file)) == 2
+    costs = [
+        (cost.label, cost.nature, cost.own.kept, cost.own.planned)
+        for cost in app.service(GrantsService).detail(id_).costs
+    ]
     assert costs == [("Salaires", "64", Decimal("600.30"), 7), ("Loyer", "61", 300, 0)]
     assert "Salaires (payé : 1,00 € → 1 000,50 €)" in plain(" ".join(entry.label for entry in app.history(limit=3)))
     before = dump_tables(app.store)
@@ -334,7 +363,7 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     ):
         file.write_text(text, "utf-8")
         with pytest.raises(UserError, match=message):
-            app.grants.import_expenses(id_, file)
+            app.service(GrantsService).import_expenses(id_, file)
     assert dump_tables(app.store) == before
 
 
@@ -348,9 +377,9 @@ def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
 
 def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     id_ = granted(app)
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     cost_id = spend(app, id_, "Salaires", 166_600)
-    message = plain(grants_text.format_funder_share(app.grants.detail(id_)))
+    message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
     assert (message, cautions(app, id_)) == ("Région : 72 %, pour un plafond de 75 %", "")
     spend(app, id_, "Salaires", 150_000, id=cost_id)
     assert cautions(app, id_).startswith("7 500 € seraient à rendre")
@@ -358,9 +387,9 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
 
 def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
     id_ = granted(app)
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 150_000)
-    detail = app.grants.detail(id_)
+    detail = app.service(GrantsService).detail(id_)
     cost = replace(detail.costs[0], own=replace(detail.costs[0].own, planned=Decimal(170_000)))
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), costs=(cost,))
     assert plain(grants_text.format_funder_share(detail)) == "Région : 71 %, pour un plafond de 75 % (sur la prévision)"
@@ -377,13 +406,13 @@ def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application)
     )
     for funder, amount, aid in given:
         pay(app, granted(app, amount, funder=funder, aid=aid), amount)
-    overview = app.grants.overview()
+    overview = app.service(GrantsService).overview()
     assert (overview.totals[0].received, overview.totals[0].needs_auditor) == (153_000, False)
     assert [(grant.funder, grant.amount) for grant in overview.rows if grant.needs_convention] == [
         g[:2] for g in given[:2]
     ]
     pay(app, granted(app, 1, funder="Agglo"), 1)
-    assert app.grants.overview().totals[0].needs_auditor
+    assert app.service(GrantsService).overview().totals[0].needs_auditor
 
 
 def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
@@ -393,7 +422,7 @@ def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
 
 def test_the_account_gives_its_gaps_and_the_share_of_the_grant_tv_net_04(app: Application) -> None:
     id_ = granted(app, 15_000)
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, volunteering=Decimal(1231)))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, volunteering=Decimal(1231)))
     for label, nature, planned, paid in (
         ("Personnel", "64", 18_000, 19_350),
         ("Locations", "61", 3000, 3000),
@@ -401,8 +430,8 @@ def test_the_account_gives_its_gaps_and_the_share_of_the_grant_tv_net_04(app: Ap
         ("Siège", "indirect", 3000, 3150),
     ):
         spend(app, id_, label, paid, planned, nature=nature)
-    dossier = app.grants.dossier(id_)
-    text = plain(extract_pdf_text(app.grants.collect_dossier_files(dossier)[0].content))
+    dossier = app.service(GrantsService).dossier(id_)
+    text = plain(extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content))
     for line in (
         "61 · Locations 3 000 € 3 000 € 100 % 0 € · 0 %",
         "9 000 € 7 200 € 80 % −1 800 € · −20 %",
@@ -430,7 +459,7 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
             period=app.association.period(),
             members=MemberFigures(),
             recipient_counts={},
-            grants=app.grants.deadlines(),
+            grants=app.service(GrantsService).deadlines(),
         )
         tones.append([line.tone for line in iter_grant_todos(facts)])
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
@@ -439,8 +468,12 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
 def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(app: Application) -> None:
     id_ = granted(app)
     spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"}))
-    detail = app.grants.detail(assert_undoable(app, lambda: app.grants.renew_grant(id_)))
+    app.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"})
+    )
+    detail = app.service(GrantsService).detail(
+        assert_undoable(app, lambda: app.service(GrantsService).renew_grant(id_))
+    )
     assert (detail.row.title, detail.row.granted, detail.answers) == (
         "Animation 2027",
         None,
@@ -452,14 +485,14 @@ def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(ap
         500,
     )
     with pytest.raises(UserError, match="2027"):
-        app.grants.renew_grant(id_)
+        app.service(GrantsService).renew_grant(id_)
 
 
 def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app: Application, tmp_path: Path) -> None:
     id_, target = asked(app, year_from=2028), tmp_path / "demande.zip"
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
-    app.grants.set_required_documents(id_, GrantStepKind.REQUEST, {GrantDocumentKind.AUDITOR: True})
-    app.grants.save_dossier(id_, target)
+    app.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
+    app.service(GrantsService).set_required_documents(id_, GrantStepKind.REQUEST, {GrantDocumentKind.AUDITOR: True})
+    app.service(GrantsService).save_dossier(id_, target)
     missing = plain(ZipFile(target).read("00-a-fournir.txt").decode("utf-8-sig"))
     assert ZipFile(target).namelist() == ["00-a-fournir.txt", "01-demande.pdf", "08-rib.pdf", "09-pouvoir.pdf"]
     for name in (
@@ -495,7 +528,7 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
         app, date(2027, 5, 20), "Comptes 2026", "Rapport du commissaire aux comptes", "Budget 2027", "Rapport moral"
     )
     app.reports.freeze(2026)
-    left = app.grants.save_dossier(id_, target)
+    left = app.service(GrantsService).save_dossier(id_, target)
     assert " ".join(ZipFile(target).namelist()).replace(".pdf", "") == (
         "00-a-fournir.txt 01-demande 02-statuts 03-administrateurs 04-comptes 05-commissaire 06-rapport-activite "
         "07-budget 08-rib 09-pouvoir"
@@ -507,14 +540,16 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
 
 def test_the_papers_that_a_funder_wants_are_remembered(app: Application, tmp_path: Path) -> None:
     id_ = asked(app)
-    app.grants.set_required_documents(id_, GrantStepKind.REQUEST, dict.fromkeys(GrantDocumentKind, False))
-    assert app.grants.dossier(asked(app, funder="État")).required_documents
+    app.service(GrantsService).set_required_documents(
+        id_, GrantStepKind.REQUEST, dict.fromkeys(GrantDocumentKind, False)
+    )
+    assert app.service(GrantsService).dossier(asked(app, funder="État")).required_documents
     with pytest.raises(UserError, match="Cochez"):
-        app.grants.save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
+        app.service(GrantsService).save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
 
 
 def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(app: Application, tmp_path: Path) -> None:
-    service, id_, target = app.grants, granted(app, 1000), tmp_path / "d.zip"
+    service, id_, target = app.service(GrantsService), granted(app, 1000), tmp_path / "d.zip"
     _first, second = spend(app, id_, "Salaires", 900), spend(app, id_, "Salles", 900)
     files = [("..\\../Facture été.jpg", b"jpeg"), ("facture ete.jpg", b"other")]
     assert_undoable(
@@ -551,15 +586,15 @@ def test_what_an_account_told_is_not_changed_from_another_grant(app: Application
         lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 30), ("Salon", 70))),
         lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Salon", 100),)),
         lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=same, year=2027),
-        lambda: app.grants.import_expenses(fair, file),
+        lambda: app.service(GrantsService).import_expenses(fair, file),
     ):
         with pytest.raises(GrantSettledError, match="Animation 2026"):
             change()
     assert dump_tables(app.store) == before
     spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 60), ("Salon", 70)))
-    assert app.grants.detail(fair).claimed_twice == 3000
+    assert app.service(GrantsService).detail(fair).claimed_twice == 3000
     with pytest.raises(GrantSettledError):
-        app.grants.remove_expense(granted(app, 1, funder="Ville"), cost_id)
+        app.service(GrantsService).remove_expense(granted(app, 1, funder="Ville"), cost_id)
 
 
 def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
@@ -569,8 +604,11 @@ def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
         ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3",
         "utf-8",
     )
-    app.grants.import_expenses(id_, file)
-    assert [cost.label for cost in app.grants.detail(id_).costs] == ["TotalEnergies", "Total Direct Énergie"]
+    app.service(GrantsService).import_expenses(id_, file)
+    assert [cost.label for cost in app.service(GrantsService).detail(id_).costs] == [
+        "TotalEnergies",
+        "Total Direct Énergie",
+    ]
 
 
 def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> None:
@@ -578,7 +616,13 @@ def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> 
     granted(app, 1000, funder="Agglo", aid=AidType.SERVICE)
     spend(app, id_, "Salles", 10_000, 10_000)
     account, request = (
-        plain(extract_pdf_text(app.grants.collect_dossier_files(app.grants.dossier(id_, step))[0].content))
+        plain(
+            extract_pdf_text(
+                app.service(GrantsService)
+                .collect_dossier_files(app.service(GrantsService).dossier(id_, step))[0]
+                .content
+            )
+        )
         for step in (GrantStepKind.REPORT, GrantStepKind.REQUEST)
     )
     assert "74 · Région 5 000 € 70 · Agglo 1 000 € Ressources propres 4 000 €" in account
@@ -589,12 +633,15 @@ def test_a_line_is_not_guessed_to_be_the_rest_where_it_may_be_what_was_typed(app
     id_ = granted(app)
     pay(app, id_, 60_000, done_on=date(2026, 3, 12))
     line_id = classed(app, 60_000)
-    assert (row(app, id_).received, [line.id for line in app.grants.overview().unlinked_lines]) == (60_000, [line_id])
+    assert (row(app, id_).received, [line.id for line in app.service(GrantsService).overview().unlinked_lines]) == (
+        60_000,
+        [line_id],
+    )
 
 
 def test_grants_of_the_bank_that_no_grant_has_are_told_beside_the_total(app: Application) -> None:
     classed(app, 160_000)
-    overview = app.grants.overview()
+    overview = app.service(GrantsService).overview()
     sentences = [plain(" ".join(grants_text.format_year_total(total, overview.currency))) for total in overview.totals]
     assert ["160 000 €" in sentence for sentence in sentences] == [True, False]
 
@@ -602,7 +649,9 @@ def test_grants_of_the_bank_that_no_grant_has_are_told_beside_the_total(app: App
 def test_no_less_is_granted_than_came(app: Application) -> None:
     pay(app, id_ := granted(app), 72_000)
     with pytest.raises(ValidationError, match="72"):
-        app.grants.record_decision(RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(12_000)))
+        app.service(GrantsService).record_decision(
+            RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(12_000))
+        )
 
 
 def test_help_in_kind_pays_no_expense(app: Application) -> None:
@@ -616,23 +665,27 @@ def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Applicat
     with app.store.write("Sample") as unit:
         unit.get(Meeting, meeting).kind = MeetingKind.COMMISSION
     assert [
-        document.files for document in app.grants.dossier(id_).documents if document.kind is GrantDocumentKind.BUDGET
+        document.files
+        for document in app.service(GrantsService).dossier(id_).documents
+        if document.kind is GrantDocumentKind.BUDGET
     ] == [()]
 
 
 def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app: Application, tmp_path: Path) -> None:
     id_, target = granted(app, 12_000, year_from=2027), tmp_path / "d.zip"
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
     hall = spend(app, id_, "Salle", 1000, 1100, year=2027, shares=(("Animation", 50), ("Salon", 60)))
     assert "à rendre" not in cautions(app, id_)
-    twice, over, form, *_others = map(plain, app.grants.save_dossier(id_, target))
+    twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
     assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
     assert over.startswith("À vérifier : 300 € seraient à rendre")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
     assert "Écart de « Salle »" in form
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"}))
-    assert "Salle" not in " ".join(app.grants.dossier(id_).documents[0].lacks)
+    app.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"})
+    )
+    assert "Salle" not in " ".join(app.service(GrantsService).dossier(id_).documents[0].lacks)
 
 
 def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: Application) -> None:
@@ -643,10 +696,16 @@ def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: 
 
 def test_a_paper_of_the_association_serves_every_request_of_its_year(app: Application) -> None:
     first, second = asked(app), asked(app, funder="État")
-    app.grants.attach_contents(first, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, [("Budget.pdf", b"budget")])
+    app.service(GrantsService).attach_contents(
+        first, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, [("Budget.pdf", b"budget")]
+    )
 
     def budget() -> list[str]:
-        return [name for document in app.grants.dossier(second).documents for name, _digest in document.files]
+        return [
+            name
+            for document in app.service(GrantsService).dossier(second).documents
+            for name, _digest in document.files
+        ]
 
     assert budget() == ["Budget.pdf"]
     app.store.clock = FixedClock(datetime(2028, 1, 2, tzinfo=UTC))
@@ -657,23 +716,29 @@ def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None
     id_ = asked(app)
     spend(app, id_, "Salles", 0, 900)
     spend(app, id_, "Salaires", 7700)
-    dossier = app.grants.dossier(id_)
+    dossier = app.service(GrantsService).dossier(id_)
     assert plain(dossier.documents[0].lacks[-1]) == "Prévision de « Salaires », dans les dépenses"
-    assert "Salaires 0 €" not in plain(extract_pdf_text(app.grants.collect_dossier_files(dossier)[0].content))
+    assert "Salaires 0 €" not in plain(
+        extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content)
+    )
 
 
 def test_a_story_does_not_keep_a_cost_that_has_changed(app: Application) -> None:
     id_ = granted(app)
 
     def load_narrative() -> tuple[str, bool]:
-        dossier = app.grants.dossier(id_)
+        dossier = app.service(GrantsService).dossier(id_)
         return plain(dossier.story), any(document.detail == "relu" for document in dossier.documents)
 
     spend(app, id_, "Salaires", 900)
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"story": app.grants.dossier(id_).story}))
+    app.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=id_, answers={"story": app.service(GrantsService).dossier(id_).story})
+    )
     spend(app, id_, "Salles", 50)
     assert load_narrative() == ("L’action a coûté 950 €.", True)
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"story": "Six ateliers pour 950 €."}))
+    app.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=id_, answers={"story": "Six ateliers pour 950 €."})
+    )
     assert load_narrative() == ("Six ateliers pour 950 €.", True)
     spend(app, id_, "Loyer", 5)
     assert load_narrative() == ("Six ateliers pour 950 €.", False)
@@ -681,9 +746,11 @@ def test_a_story_does_not_keep_a_cost_that_has_changed(app: Application) -> None
 
 def test_once_its_account_is_sent_a_grant_is_judged_by_what_was_paid(app: Application) -> None:
     id_ = granted(app, 12_000, year_from=2027)
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
     spend(app, id_, "Salaires", 15_000, 18_000, year=2027)
-    assert [caution.tone for caution in grants_text.iter_grant_warnings(app.grants.detail(id_))] == ["info"]
+    assert [caution.tone for caution in grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))] == [
+        "info"
+    ]
     render(app, id_)
     assert cautions(app, id_).startswith("1 500 € seraient à rendre")
 
@@ -692,7 +759,9 @@ def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Appli
     id_ = granted(app, year_from=2027)
     app.reports.freeze(2027)
     (document,) = (
-        document for document in app.grants.dossier(id_).documents if document.kind is GrantDocumentKind.ACTIVITY
+        document
+        for document in app.service(GrantsService).dossier(id_).documents
+        if document.kind is GrantDocumentKind.ACTIVITY
     )
     assert (document.is_available, plain(document.detail)) == (False, "l’exercice entier, après le 31 décembre")
 
@@ -701,7 +770,11 @@ def test_millions_of_francs_stay_on_one_line_in_the_account(app: Application) ->
     settings(app, currency="XPF")
     id_ = granted(app, 12_000_000)
     spend(app, id_, "Salaires", 24_000_000, 25_000_000)
-    text = plain(extract_pdf_text(app.grants.collect_dossier_files(app.grants.dossier(id_))[0].content))
+    text = plain(
+        extract_pdf_text(
+            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
+        )
+    )
     assert "Total 25 000 000 FCFP 24 000 000 FCFP 96 %" in text
     assert "Salaires 24 000 000 FCFP" in text
 
@@ -716,22 +789,29 @@ def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: A
 
 def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Application, tmp_path: Path) -> None:
     """SUB-3"""
-    app.grants.save_answers(SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
-    app.grants.save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
+    app.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"})
+    )
+    app.service(GrantsService).save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
     assert "Affiché le 3 mai" in extract_pdf_text(ZipFile(target).read("01-demande.pdf"))
 
 
 def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(app: Application) -> None:
     id_, other = granted(app, 9000), granted(app, 2000, funder="Ville")
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
     spend(app, id_, "Salles", 10_000)
     pay(app, id_, 5000)
     assert "1 000 € seraient à rendre" in cautions(app, id_)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert cautions(app, id_) == cautions(app, other) == ""
-    assert plain(grants_text.format_funder_share(app.grants.detail(id_))) == "Région : 80 %, pour un plafond de 80 %"
+    assert (
+        plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
+        == "Région : 80 %, pour un plafond de 80 %"
+    )
     assert "74 · Région 8 000 €" in plain(
-        extract_pdf_text(app.grants.collect_dossier_files(app.grants.dossier(id_))[0].content)
+        extract_pdf_text(
+            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
+        )
     )
 
 
@@ -739,7 +819,10 @@ def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> N
     settings(app, currency="XPF")
     spend(app, id_ := granted(app), "Paies", 10_500_000, 12_000_000)
     lines = map(
-        plain, extract_pdf_text(app.grants.collect_dossier_files(app.grants.dossier(id_))[0].content).splitlines()
+        plain,
+        extract_pdf_text(
+            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
+        ).splitlines(),
     )
     assert "64 · Paies 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
 
@@ -748,20 +831,22 @@ def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) 
     id_, file = granted(app), tmp_path / "convention.pdf"
     file.write_bytes(statutes_pdf()[:300])
     with pytest.raises(UserError, match="pas un PDF"):
-        app.grants.attach_files(id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [file])
-    assert app.grants.detail(id_).files == ()
+        app.service(GrantsService).attach_files(id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [file])
+    assert app.service(GrantsService).detail(id_).files == ()
 
 
 def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
     id_, fair, file = granted(app), granted(app, action="Salon"), tmp_path / "balance.csv"
     file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
-    app.grants.import_expenses(id_, file)
+    app.service(GrantsService).import_expenses(id_, file)
     for grant_id, message in ((id_, "déjà là"), (fair, "Affiches")):
         with pytest.raises(UserError, match=message):
-            app.grants.import_expenses(grant_id, file)
+            app.service(GrantsService).import_expenses(grant_id, file)
     file.write_text("Libellé;Montant\nAffiches;5\nStand;9", "utf-8")
-    app.grants.import_expenses(fair, file)
-    assert app.grants.detail(id_).actual_cost == Decimal("1200.50"), "what is said to be left out is not changed"
+    app.service(GrantsService).import_expenses(fair, file)
+    assert app.service(GrantsService).detail(id_).actual_cost == Decimal("1200.50"), (
+        "what is said to be left out is not changed"
+    )
 
 
 @pytest.mark.parametrize("is_cut", [False, True])
@@ -770,10 +855,14 @@ def test_a_balance_without_its_advance_is_asked_about_and_lowers_nothing(app: Ap
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert "6 000 € accordés ne sont pas notés" in cautions(app, id_)
     assert "74 · Région 9 000 €" in plain(
-        extract_pdf_text(app.grants.collect_dossier_files(app.grants.dossier(id_))[0].content)
+        extract_pdf_text(
+            app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
+        )
     )
     if is_cut:
-        app.grants.record_decision(RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(3000)))
+        app.service(GrantsService).record_decision(
+            RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(3000))
+        )
     else:
         pay(app, id_, 6000)
     assert (cautions(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
@@ -791,11 +880,11 @@ def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Appli
 
 def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:
     id_ = granted(app, 12_000, year_from=2027)
-    app.grants.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
     (page,), (dossier,) = (
-        grants_text.iter_funding_warnings(app.grants.detail(id_)),
-        list_dossier_warnings(app.grants.dossier(id_)),
+        grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_)),
+        list_dossier_warnings(app.service(GrantsService).dossier(id_)),
     )
     assert plain(page.text) == "Sur ce qui est payé à ce jour, le plafond est dépassé de 300 €"
     assert (page.tone, page.detail) == ("info", dossier.detail)
@@ -804,7 +893,7 @@ def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Applicati
 def test_a_request_is_judged_by_the_budget_that_it_prints(app: Application) -> None:
     spend(app, id_ := granted(app, 9000), "Salles", 8000, 10_000)
     steps = (GrantStepKind.REQUEST, GrantStepKind.REPORT)
-    assert [len(list_dossier_warnings(app.grants.dossier(id_, step))) for step in steps] == [0, 1]
+    assert [len(list_dossier_warnings(app.service(GrantsService).dossier(id_, step))) for step in steps] == [0, 1]
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)

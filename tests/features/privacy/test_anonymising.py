@@ -15,7 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.attachments import attachment
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
-from secretariat.features.bank.models import BankStatement
+from secretariat.features.accounting.models import BankStatement
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.commands import CallMissingDues, IssueInvoices

@@ -17,6 +17,7 @@ from secretariat.db.attachments import attachment
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import add_member
 from tests.helpers.services.grants import granted
@@ -68,7 +69,9 @@ def test_the_files_of_the_accountant_and_of_a_grant_are_told_and_go_after_ten_ye
     app.accounting.export_archive(tmp_path / "mars.zip", AccountingPeriod(date(2027, 1, 1), date(2027, 3, 31)))
     app.accounting.export_archive(tmp_path / "juin.zip", AccountingPeriod(date(2027, 4, 1), date(2027, 6, 30)))
     (attendance_file := tmp_path / "présents.txt").write_text(GUEST, "utf-8")
-    app.grants.attach_files(granted(app), GrantStepKind.REPORT, GrantDocumentKind.OTHER, [attendance_file])
+    app.service(GrantsService).attach_files(
+        granted(app), GrantStepKind.REPORT, GrantDocumentKind.OTHER, [attendance_file]
+    )
     retained = [" ".join(reason.partition("(")[2].split()) for reason in app.privacy.plan_erasure(her).by_law]
     assert retained == ["1) : dix ans, jusqu’au 30/06/2037.", "1) : dix ans, jusqu’au 01/07/2037."]
     set_clock_date(clock, date(2037, 7, 2))

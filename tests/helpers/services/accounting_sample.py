@@ -14,11 +14,12 @@ from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.models import Association
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import import_into_account
@@ -52,12 +53,12 @@ def statement(app: Application, *lines: tuple[date, str, object]) -> int:
     """Import ``(date, label, amount)`` bank lines and return the id of the last one."""
     rows = "".join(f"{day:%d/%m/%Y};{text};{amount}\n" for day, text, amount in lines).replace(".", ",")
     import_into_account(app, f"Date;Libellé;Montant\n{rows}".encode(), "releve.csv")
-    return max(line.id for line in app.bank.lines())
+    return max(line.id for line in app.service(BankService).lines())
 
 
 def match_bank_line(app: Application, line_id: int, kind: MatchKind, **more: Any) -> None:
-    amount = next(line.amount for line in app.bank.lines() if line.id == line_id)
-    app.bank.match([MatchLine(line_id=line_id, shares=(BankLineShare(kind, amount, **more),))])
+    amount = next(line.amount for line in app.service(BankService).lines() if line.id == line_id)
+    app.service(BankService).match([MatchLine(line_id=line_id, shares=(BankLineShare(kind, amount, **more),))])
 
 
 def files_in(archive: Path) -> dict[str, bytes]:

@@ -7,6 +7,7 @@ from decimal import Decimal
 from secretariat.application import Application
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.service import BankService
 
 BRUME = "03/05/2027;VIR SEPA RECU ATELIER BRUME COT-2027-0001;;600,00"
 CAILLOU = "04/05/2027;VIR INST CAILLOU ET FILS COT 2027 0002;;300,00"
@@ -18,17 +19,17 @@ def statement(*lines: str) -> bytes:
 
 def import_into_account(app: Application, content: bytes, name: str) -> None:
     """Import extra lines into the only bank account, treating apparent duplicates as new lines."""
-    account_id = next((account.id for account in app.bank.accounts() if not account.is_online), None)
+    account_id = next((account.id for account in app.service(BankService).accounts() if not account.is_online), None)
     answers = {"days": "dmy", "sign": "in", "twins": "other"}
-    app.bank.import_file(content, file_name=name, answers=answers, account_id=account_id)
+    app.service(BankService).import_file(content, file_name=name, answers=answers, account_id=account_id)
 
 
 def import_bank_lines(app: Application, *lines: str) -> tuple[ReconciliationLineRow, ...]:
     """Import statement lines and return all unmatched lines."""
     import_into_account(app, statement(*lines), "mai.csv")
-    return app.bank.unmatched_lines()
+    return app.service(BankService).unmatched_lines()
 
 
 def accept_first_proposals(app: Application, *rows: ReconciliationLineRow) -> Decimal:
     """Accept the first match proposal of each row."""
-    return app.bank.match([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])
+    return app.service(BankService).match([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])

@@ -21,6 +21,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import store_attachment
 from secretariat.db.model_base import Base
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands import RegisterParticipant
@@ -147,7 +148,7 @@ def prepare_former_member(app: Application) -> PrivacySample:
     app.dues.call_dues(dues_sample.build_dues_call(scale))
     reference = next(due.reference for due in app.dues.campaign_detail().rows if due.party_id == member_id)
     line_id = statement(app, (date(2027, 2, 3), "FRAIS", -3), (date(2027, 2, 4), f"VIR QUILLEVERE {reference}", 45))
-    accept_first_proposals(app, next(line for line in app.bank.unmatched_lines() if line.id == line_id))
+    accept_first_proposals(app, next(line for line in app.service(BankService).unmatched_lines() if line.id == line_id))
     event = add_event(app, date(2027, 3, 9))
     app.events.register(RegisterParticipant(event_id=event, person_id=member_id, note="sans gluten"))
     app.events.register(RegisterParticipant(event_id=event, name=GUEST, email="od@ailleurs.example"))

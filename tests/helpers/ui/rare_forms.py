@@ -30,6 +30,7 @@ from secretariat.features.events.commands.tickets_and_participant_import import 
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_narrative_form
 from secretariat.features.meetings.ui.decision_follow_up_forms import OutcomeEditor
@@ -176,10 +177,12 @@ def open_account_numbers(window: MainWindow) -> None:
 def show_awarded_grant(window: MainWindow) -> Any:
     """Show this year's grant, first recording its award and an advance if missing (early January)."""
     app = window.context.opened
-    if not (row := app.grants.detail(4).row).granted:
+    if not (row := app.service(GrantsService).detail(4).row).granted:
         day = row.step(GrantStepKind.REQUEST).done_on
-        app.grants.record_decision(RecordGrantDecision(subsidy_id=row.id, done_on=day, granted=row.asked))
-        app.grants.save_instalment(SaveGrantInstalment(subsidy_id=row.id, amount=Decimal(1000)))
+        app.service(GrantsService).record_decision(
+            RecordGrantDecision(subsidy_id=row.id, done_on=day, granted=row.asked)
+        )
+        app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=row.id, amount=Decimal(1000)))
         settle(window)
     return grants(window, row.id)
 

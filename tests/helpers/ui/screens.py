@@ -37,6 +37,7 @@ from secretariat.core.routes import (
     StatutesRoute,
     YearReportRoute,
 )
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
@@ -75,7 +76,7 @@ def _open_payments(window: MainWindow) -> None:
 
 def ensure_bank_statement(app: Application) -> None:
     """Import a statement in which every debtor pays, unless a bank account exists."""
-    if not app.bank.accounts():
+    if not app.service(BankService).accounts():
         import_bank_lines(
             app, *(f"{app.today};VIR {due.name} {due.reference};;{due.balance:.0f}" for due in app.dues.debts())
         )

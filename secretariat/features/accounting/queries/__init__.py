@@ -12,7 +12,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import load_attachment_content
-from secretariat.features.accounting.models import AccountantExport, AccountNumber
+from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
+from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankAccount, BankStatement
 from secretariat.features.accounting.queries.closing_checks import find_closing_issues
 from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.queries.period_transactions_and_totals import (
@@ -35,9 +36,8 @@ from secretariat.features.accounting.rules.periods import (
     list_recent_quarters,
     list_years_since,
 )
-from secretariat.features.association.queries import load_active_locks, load_association_detail
+from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
 from secretariat.features.association.rules import compute_membership_period
-from secretariat.features.bank.models import BankAccount, BankStatement
 from secretariat.features.dues.queries import load_invoice_rows
 
 
@@ -62,7 +62,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         list_period_bank_lines(history, span),
     )
     figures = _hash_entries(entries, numbers)
-    return PeriodAccounts(
+    accounts = PeriodAccounts(
         association=association,
         span=span,
         year=year.label if span == (year.starts_on, year.ends_on) else "",
@@ -77,7 +77,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         dues=dues,
         lines=lines,
         totals=compute_cross_checked_totals(session, span, entries, dues, payments),
-        gaps=find_closing_issues(session, history, entries, lines, span, today),
+        gaps=(),
         invoices=tuple(
             replace(row, party_id=history.dues[row.due_id].party_id)
             for row in load_invoice_rows(session)
@@ -91,6 +91,9 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         ),
         locking=next((copy_fields(PeriodLockRow, lock) for lock in locks if lock.until >= span.last_on), None),
     )
+    for complete in PERIOD_DETAILS.enabled(load_enabled_features(session)):
+        accounts = complete(session, accounts)
+    return replace(accounts, gaps=find_closing_issues(session, history, accounts))
 
 
 def load_account_numbers(session: Session) -> dict[LedgerAccount, str]:

@@ -9,6 +9,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.rules.bank_lines import PAYOUT_PATTERN, BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import (
     BankLineHistory,
@@ -25,9 +27,6 @@ from secretariat.features.accounting.rules.journal_entries import (
 )
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_active_locks, load_association
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.features.bank.rules.line_text_parsing import PAYOUT_PATTERN
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueLine, Invoice, Payment, Refund
 from secretariat.features.dues.rules import DueLineKind, PaymentMethod
 from secretariat.features.members.models import Membership, Party

@@ -14,8 +14,8 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.features.dues.rules import ZERO
 
 _CARRIED = frozenset(

@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Collection
-from dataclasses import replace
-from datetime import date
-from decimal import Decimal
+from collections.abc import Collection
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,27 +16,22 @@ from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment
-from secretariat.db.store import Store
-from secretariat.db.unit_of_work import ReadUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.accounting import queries
 from secretariat.features.accounting.commands import SetAccountNumbers
 from secretariat.features.accounting.documents import AccountantArchive
-from secretariat.features.accounting.hookspecs import VOLUNTEER_TIME
 from secretariat.features.accounting.models import AccountantExport, AccountNumber
-from secretariat.features.accounting.queries.closing_checks import build_ticket_issues
 from secretariat.features.accounting.rows import (
     AccountantExportResult,
     AccountingDocumentKind,
     PeriodAccounts,
-    PeriodTicketRow,
 )
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.service.period_locks import PeriodLockActions
 from secretariat.features.accounting.text import format_accounting_period
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.association.queries import load_enabled_features, load_logo
+from secretariat.features.association.queries import load_logo
 
 
 class EmptyPeriodError(UserError):
@@ -51,37 +43,10 @@ class AccountingService(PeriodLockActions):
 
     account_numbers = query_method(queries.load_account_numbers)
 
-    def __init__(
-        self,
-        store: Store,
-        *,
-        load_unbanked_tickets: Callable[[Session, date, date], Decimal],
-        places: Callable[[Session, date, date], tuple[PeriodTicketRow, ...]],
-    ) -> None:
-        """Store the period queries supplied by higher-level features.
-
-        Args:
-            for_places: Loads the ticket money that is in no account.
-            places: Loads the ticket payments.
-        """
-        super().__init__(store)
-        self._load_unbooked_ticket_total, self._load_tickets = (
-            load_unbanked_tickets,
-            places,
-        )
-
     def accounts(self, span: AccountingPeriod | None = None) -> PeriodAccounts:
         """Return the accounts of a period; by default last year while it awaits closing, else this year."""
         with self._store.read() as unit:
-            return self._load_accounts(unit, span)
-
-    def _load_accounts(self, unit: ReadUnit, span: AccountingPeriod | None) -> PeriodAccounts:
-        accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
-        gaps = (*accounts.gaps, *build_ticket_issues(self._load_unbooked_ticket_total(unit.session, *accounts.span)))
-        tickets = self._load_tickets(unit.session, *accounts.span)
-        loaders = VOLUNTEER_TIME.enabled(load_enabled_features(unit.session))
-        volunteered = tuple(period for load in loaders for period in load(unit.session, *accounts.span))
-        return replace(accounts, gaps=gaps, tickets=tickets, volunteered=volunteered)
+            return queries.load_period_accounts(unit.session, span, self._today(unit))
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
         """Save the account numbers used by the accountant; they apply to all periods."""
@@ -107,7 +72,7 @@ class AccountingService(PeriodLockActions):
         unchanged. Raises ``EmptyPeriodError``, ``InfrastructureError`` or ``OperationCancelledError``.
         """
         with self._store.read() as unit:
-            accounts = self._load_accounts(unit, span)
+            accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
             if accounts.is_empty:
                 raise EmptyPeriodError(
                     N_("Nothing happened {span}: choose another period."), span=format_accounting_period(span)

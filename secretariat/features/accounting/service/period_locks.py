@@ -10,11 +10,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.accounting.commands import UnlockAccounts
-from secretariat.features.accounting.models import AccountantExport
+from secretariat.features.accounting.models import AccountantExport, BankLine
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks, load_locked_until
-from secretariat.features.bank.models import BankLine
 from secretariat.features.dues.models import Due, Payment
 
 

@@ -9,9 +9,10 @@ from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import (
     format_accepted_lines,
     format_bank_amount,
@@ -62,7 +63,7 @@ def add_matching_commands(bank: Any) -> None:
 
 def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
     """Print the bank lines still to be matched, with their ranked proposals."""
-    rows = context.app.bank.unmatched_lines()
+    rows = context.app.service(BankService).unmatched_lines()
     if arguments.json:
         echo_json(
             [
@@ -85,9 +86,9 @@ def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
 def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
     """Match all bank lines that have a certain proposal, in one undoable step."""
     app = context.app
-    rows = app.bank.unmatched_lines()
+    rows = app.service(BankService).unmatched_lines()
     certain = [MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows if row.is_certain]
-    total, unmatched_count = app.bank.match(certain), app.bank.detail().waiting_count
+    total, unmatched_count = app.service(BankService).match(certain), app.service(BankService).detail().waiting_count
     if arguments.json:
         echo_json({"accepted": [match.line_id for match in certain], "total": total, "waiting": unmatched_count})
     else:
@@ -138,7 +139,7 @@ def ignore_bank_line(context: CommandContext, arguments: Any) -> None:
 
 def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
     """Remove a bank line's match so that the line can be matched again."""
-    context.app.bank.unmatch(arguments.line)
+    context.app.service(BankService).unmatch(arguments.line)
     if arguments.json:
         echo_json({"line": arguments.line, "waiting": True})
     else:
@@ -147,7 +148,7 @@ def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
 
 def list_matched_lines(context: CommandContext, arguments: Any) -> None:
     """Print the bank lines that were matched, classified or ignored."""
-    rows = context.app.bank.matched_lines(arguments.year)
+    rows = context.app.service(BankService).matched_lines(arguments.year)
     if arguments.json:
         echo_json(
             [
@@ -173,7 +174,7 @@ def list_matched_lines(context: CommandContext, arguments: Any) -> None:
 
 
 def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
-    if (line := next((row for row in app.bank.unmatched_lines() if row.id == line_id), None)) is None:
+    if (line := next((row for row in app.service(BankService).unmatched_lines() if row.id == line_id), None)) is None:
         raise NotFoundError(
             N_("No line that waits has the number {number}: look at “bank waiting”."), number=str(line_id)
         )
@@ -181,7 +182,7 @@ def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRo
 
 
 def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
-    context.app.bank.match([MatchLine(line_id=row.id, shares=shares)])
+    context.app.service(BankService).match([MatchLine(line_id=row.id, shares=shares)])
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
     else:

@@ -18,6 +18,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.cli.matches import add_matching_commands
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import (
     QUESTIONS,
     format_bank_amount,
@@ -63,7 +64,7 @@ def import_statements(context: CommandContext, arguments: Any) -> None:
     """
     from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 
-    bank, account_id = context.app.bank, _find_account_id(context.app, arguments.account)
+    bank, account_id = context.app.service(BankService), _find_account_id(context.app, arguments.account)
     answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
     answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
     results, has_failed = [], False
@@ -124,7 +125,7 @@ def _echo_statement(statement: StatementImportResult) -> None:
 
 def list_bank_lines(context: CommandContext, arguments: Any) -> None:
     """Print the bank statement lines, optionally of one account or year."""
-    rows = context.app.bank.lines(_find_account_id(context.app, arguments.account), arguments.year)
+    rows = context.app.service(BankService).lines(_find_account_id(context.app, arguments.account), arguments.year)
     if arguments.json:
         echo_json_rows(rows, "id account booked_on amount currency text payer iban email reference")
         return
@@ -145,7 +146,7 @@ def list_bank_lines(context: CommandContext, arguments: Any) -> None:
 
 def check_statements(context: CommandContext, arguments: Any) -> None:
     """Print the bank accounts and the gaps in their statements; exit with code 1 if there is a gap."""
-    bank = context.app.bank
+    bank = context.app.service(BankService)
     accounts, missing = bank.accounts(), bank.statement_issues()
     if arguments.json:
         echo_json(
@@ -191,7 +192,7 @@ def _find_account_id(app: Application, name_or_number: str | None) -> int | None
     """
     if not name_or_number:
         return None
-    for row in app.bank.accounts():
+    for row in app.service(BankService).accounts():
         if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
             return row.id
     raise NotFoundError(N_("There is no account “{name}”: look at “bank check”."), name=name_or_number)

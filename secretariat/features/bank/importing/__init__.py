@@ -16,10 +16,10 @@ from secretariat.core.money import XPF
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.features.association.models import Association
 from secretariat.features.bank.importing.account_detection import AccountFit, compute_account_fit
 from secretariat.features.bank.importing.duplicate_detection import DuplicateLineDetector
-from secretariat.features.bank.models import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question

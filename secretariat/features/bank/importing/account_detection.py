@@ -11,7 +11,7 @@ from decimal import Decimal
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.bank.models import BankAccount, BankLine, BankStatement
+from secretariat.features.accounting.models import BankAccount, BankLine, BankStatement
 from secretariat.formats.statements.statement_types import StatementLine, StatementSection
 
 

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.bulk_insert import iter_id_ranges
-from secretariat.features.bank.models import BankAccount, BankLine, BankStatement
+from secretariat.features.accounting.models import BankAccount, BankLine, BankStatement
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_input_types import BankMovement
 from secretariat.formats.statements.statement_types import StatementLine, StatementSection

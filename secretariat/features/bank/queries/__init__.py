@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.bank.models import BankAccount, BankLayout, BankLine, BankStatement
+from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_input_types import BankMovement

@@ -3,22 +3,23 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.accounting.bank_matches import build_payment_received_filter
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
+from secretariat.features.bank.queries.expected_tickets import load_expected_ticket_payments
 from secretariat.features.bank.rules.dues_matching import MAX_GAP_DAYS
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.features.bank.rules.matching_input_types import (
     BankMovement,
-    ExpectedTicketPayment,
     MatchableCredit,
     MatchableDue,
     MatchableMember,
@@ -45,7 +46,6 @@ from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import select_absorbed_ids
 
-TicketLoader = Callable[[Session, date], Sequence[ExpectedTicketPayment]]
 """Loader of the ticket payments expected from a date on; injected by the higher-level events feature."""
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
@@ -59,14 +59,14 @@ def select_bank_movements(*extra_columns: Any) -> Select[Any]:
 
 
 def load_matching_context(
-    session: Session, since: date, today: date | None = None, tickets: TicketLoader | None = None
+    session: Session, since: date, today: date | None = None, *, with_tickets: bool = False
 ) -> MatchingContext:
     """Load the members, dues, payments and deposit slips that bank lines may be matched with.
 
     Args:
         since: Date of the oldest bank line; payments are loaded from ``MAX_GAP_DAYS`` days earlier.
         today: If given, also include dues that the running campaign has not called yet.
-        tickets: Loader of expected ticket payments; without it tickets are not matched.
+        with_tickets: Whether to load the expected ticket payments too.
     """
     early, open_on = since - timedelta(days=MAX_GAP_DAYS), load_first_unlocked_date(session)
     deposit_slips = select(*(getattr(DepositSlip, name) for name in UnmatchedDeposit._fields)).where(
@@ -83,7 +83,7 @@ def load_matching_context(
         open_on=open_on,
         payments=list(_iter_payments(session, early)),
         deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(deposit_slips)],
-        tickets=tickets(session, early) if tickets else (),
+        tickets=load_expected_ticket_payments(session, early) if with_tickets else (),
         lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD)),
         online=load_online_daily_totals(session),
         uncalled=newcomers,
@@ -153,15 +153,6 @@ def _iter_dues(session: Session) -> Iterator[MatchableDue]:
     ):
         parts = tuple(part.amount for part in instalment_plans.get(id_, ()))
         yield MatchableDue(id_, party_id, reference, year, called_on, amount - paid, invoices.get(id_, ""), parts)
-
-
-def build_payment_received_filter() -> ColumnElement[bool]:
-    """Build the SQL condition that a payment may have reached the bank.
-
-    Excludes held cheques, and payments cancelled as mistakes without being deposited.
-    """
-    begun = exists().where(Allocation.payment_id == Payment.id, Allocation.begins_on.is_not(None)).correlate(Payment)
-    return begun & (Payment.cancelled_on.is_(None) | Payment.ending.is_not(None) | Payment.slip_id.is_not(None))
 
 
 def _iter_payments(session: Session, since: date) -> Iterator[MatchablePayment]:

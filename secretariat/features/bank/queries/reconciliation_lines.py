@@ -10,17 +10,16 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.association.queries import load_association, load_first_unlocked_date
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
 from secretariat.features.bank.queries import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.queries.matching_context import (
-    TicketLoader,
     load_matching_context,
     load_online_daily_totals,
     select_bank_movements,
 )
 from secretariat.features.bank.rows import BankAccountDetail, BankOverview, ReconciliationLineRow, StatementRow
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import NAMED_SCORE, BankLineShare, BankMatchProposal
 from secretariat.features.bank.rules.matching_engine import PayoutFinder, propose_matches, propose_member_matches
 from secretariat.features.bank.rules.matching_input_types import BankMovement
@@ -39,7 +38,7 @@ def build_unmatched_filter() -> ColumnElement[bool]:
 
 
 def load_unmatched_lines(
-    session: Session, today: date | None = None, tickets: TicketLoader | None = None
+    session: Session, today: date | None = None, *, with_tickets: bool = False
 ) -> tuple[ReconciliationLineRow, ...]:
     """Load the unmatched bank lines with their proposals, oldest first.
 
@@ -50,7 +49,9 @@ def load_unmatched_lines(
         return ()
     own_currency = load_currency(session).code
     lines = (row.line for row in rows if row.currency == own_currency)
-    proposals = propose_matches(lines, load_matching_context(session, rows[0].line.booked_on, today, tickets))
+    proposals = propose_matches(
+        lines, load_matching_context(session, rows[0].line.booked_on, today, with_tickets=with_tickets)
+    )
     return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows)
 
 
@@ -136,10 +137,10 @@ def load_matched_lines(session: Session, *conditions: ColumnElement[bool]) -> tu
     )
 
 
-def load_bank_detail(session: Session, today: date, tickets: TicketLoader) -> BankOverview:
+def load_bank_detail(session: Session, today: date) -> BankOverview:
     """Load the data of the bank page: each account with its statements, lines and issues."""
     rows, findings, own_currency = (
-        load_unmatched_lines(session, today, tickets),
+        load_unmatched_lines(session, today, with_tickets=True),
         tuple(iter_statement_issues(session)),
         load_currency(session).code,
     )

@@ -9,8 +9,8 @@ from decimal import Decimal
 from itertools import combinations
 
 from secretariat.core.i18n import N_
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rules.line_text_parsing import INVOICE_PATTERN, ParsedBankLine
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,

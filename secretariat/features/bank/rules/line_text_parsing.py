@@ -10,10 +10,9 @@ from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.bank.rules import COMMON_BANK_WORDS
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.features.bank.rules.matching_input_types import BankMovement, MatchableMember
-from secretariat.features.dues.rules import PaymentMethod
 
 FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
 """Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
@@ -47,23 +46,8 @@ BOUNCE_PATTERN = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
 REFUND_PATTERN = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 INVOICE_PATTERN = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
 DIRECT_DEBIT_PATTERN = re.compile(r"\b(?:prlv|prelevement)\b")
-CHEQUE_PATTERN = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
 MEMBERSHIP_PATTERN = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
 TICKET_PATTERN = re.compile(r"\bbillet (\S+)$")
-PAYOUT_PATTERN = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
-_METHOD_PATTERNS = (
-    (PaymentMethod.TRANSFER, re.compile(r"\bvir(?:t|ement)?\b")),
-    (PaymentMethod.CHEQUE, re.compile(r"\b(?:chq|cheques?)\b")),
-    (PaymentMethod.CARD, re.compile(r"\b(?:cb|cartes?|tpe)\b")),
-    (PaymentMethod.CASH, re.compile(r"\b(?:esp|especes?|numeraire|versement|vrst)\b")),
-    (PaymentMethod.CHEQUE, CHEQUE_PATTERN),
-)
-
-
-def detect_payment_method(text: str) -> PaymentMethod:
-    """Detect the payment method from a bank line's text; ``UNKNOWN`` if no keyword is found."""
-    folded = normalize(text)
-    return next((method for method, pattern in _METHOD_PATTERNS if pattern.search(folded)), PaymentMethod.UNKNOWN)
 
 
 def extract_references(folded: str) -> list[str]:

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any, Literal, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 
 CERTAIN_SCORE, PROBABLE_SCORE = 95, 80
 """Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable."""

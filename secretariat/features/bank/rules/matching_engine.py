@@ -15,6 +15,7 @@ from operator import attrgetter
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
+from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, PAYOUT_PATTERN, BankCategory, MatchKind
 from secretariat.features.bank.rules.dues_matching import (
     MAX_GAP_DAYS,
     USUAL_GAP_DAYS,
@@ -24,15 +25,12 @@ from secretariat.features.bank.rules.dues_matching import (
 )
 from secretariat.features.bank.rules.line_text_parsing import (
     BOUNCE_PATTERN,
-    CHEQUE_PATTERN,
     DIRECT_DEBIT_PATTERN,
-    PAYOUT_PATTERN,
     REFUND_PATTERN,
     ParsedBankLine,
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     CERTAIN_SCORE,
     PAID_TWICE_MESSAGE,

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.dues.rules import PaymentMethod
 
 

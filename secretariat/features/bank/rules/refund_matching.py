@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
 from secretariat.core.i18n import N_
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,

@@ -8,15 +8,14 @@ from decimal import Decimal
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import is_same_name, list_word_runs, sort_name, split_words
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind, detect_payment_method
 from secretariat.features.bank.rules.dues_matching import USUAL_GAP_DAYS
 from secretariat.features.bank.rules.line_text_parsing import (
     BOUNCE_PATTERN,
     TICKET_PATTERN,
     ParsedBankLine,
-    detect_payment_method,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,

@@ -10,15 +10,14 @@ from pathlib import Path
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
-from secretariat.db.undo import UndoLog
+from secretariat.features.accounting.models import BankStatement
 from secretariat.features.association.base_service import query_method
 from secretariat.features.bank import queries
 from secretariat.features.bank.importing import StatementImporter, UnansweredImportQuestionError
-from secretariat.features.bank.models import BankStatement
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_dates
 from secretariat.features.bank.rows import AccountFinding, BankImportResult
 from secretariat.features.bank.service.reconciliation import ReconciliationActions
-from secretariat.features.bank.service.statement_removal import check_no_shared_lines, delete_statement
+from secretariat.features.bank.service.statement_removal import delete_statement
 from secretariat.formats.sandboxed_readers import open_statement
 
 _MAX_PLAUSIBLE_AGE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
@@ -35,11 +34,6 @@ class BankService(ReconciliationActions):
     statements = query_method(queries.load_bank_statements)
     lines = query_method(queries.load_bank_lines)
     unmatched_dates = query_method(load_unmatched_dates)
-
-    def register_counters(self, log: UndoLog) -> None:
-        """Register the undo handlers, and a guard against undoing lines that another file also contains."""
-        super().register_counters(log)
-        log.add_guard(check_no_shared_lines)
 
     def remove_statement(self, statement_id: int) -> None:
         """Delete a bank statement and its lines, except those that another file also contains.

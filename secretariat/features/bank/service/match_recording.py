@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -17,34 +17,28 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
-from secretariat.features.bank.queries.matching_context import (
-    build_payment_received_filter,
-    iter_uncalled_dues_plans,
-    select_bank_movements,
-)
-from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, extract_payer_name
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare
-from secretariat.features.bank.rules.matching_input_types import BankMovement
-from secretariat.features.bank.service.payment_redating_and_voiding import (
+from secretariat.features.accounting.bank_matches import (
     apply_bank_date_to_deposit_slip,
     apply_bank_date_to_payment,
+    build_payment_received_filter,
 )
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, REVERSAL_KINDS, MatchKind
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.queries.matching_context import iter_uncalled_dues_plans, select_bank_movements
+from secretariat.features.bank.rules.line_text_parsing import extract_payer_name
+from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.rules.matching_input_types import BankMovement
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.models import Campaign, DepositSlip, Due, Payment, Refund
+from secretariat.features.dues.models import DepositSlip, Due, Payment, Refund
 from secretariat.features.dues.queries import load_open_charges
-from secretariat.features.dues.queries.campaign_billing_plan import CallPlan
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import OverAllocationError, PaymentMethod, PaymentReversal, split_payment
+from secretariat.features.dues.service.campaigns import insert_planned_dues
+from secretariat.features.dues.service.payments import insert_payments, reverse_payment
+from secretariat.features.dues.service.refunds import create_credit_refund
 from secretariat.features.members.models import Party
-
-RaiseDues = Callable[[WriteUnit, Campaign, CallPlan, date], list[int]]
-RecordPayments = Callable[[WriteUnit, Sequence[RecordPayment], date], list[int]]
-EndPayment = Callable[[WriteUnit, Payment, str, date, date | None, PaymentReversal | None], None]
-GiveBack = Callable[[WriteUnit, int, Decimal, date, PaymentMethod], Refund]
 
 _BATCH_SIZE = 5_000
 
@@ -59,12 +53,8 @@ class BankMatchRecorder:
     Raises ``AlreadyMatchedError``, ``ValidationError``, or ``UserError`` if a line no longer exists.
     """
 
-    REVERSAL_KINDS = (MatchKind.BOUNCE, MatchKind.REFUND)
-
-    def __init__(
-        self, unit: WriteUnit, commands: Sequence[MatchLine], today: date, call: RaiseDues, end: EndPayment
-    ) -> None:
-        self._unit, self._commands, self._today, self._end = unit, commands, today, end
+    def __init__(self, unit: WriteUnit, commands: Sequence[MatchLine], today: date) -> None:
+        self._unit, self._commands, self._today = unit, commands, today
         self._currency, self._open_on = load_currency(unit.session), load_first_unlocked_date(unit.session)
         self.lines: dict[int, BankMovement] = {}
         self._foreign: set[int] = set()
@@ -88,13 +78,15 @@ class BankMatchRecorder:
                 first = min(
                     map(self._compute_accounting_date, self.lines.values())
                 )  # so that no payment predates its due
-                call(unit, campaign, replace(plan, dues=new_dues), min(max(first, campaign.called_on), today))
+                insert_planned_dues(
+                    unit, campaign, replace(plan, dues=new_dues), min(max(first, campaign.called_on), today)
+                )
         parties = {share.party_id for command in commands for share in command.shares if share.party_id}
         for condition in _iter_id_filters(Due.party_id, parties):  # lock first: another workstation may be paying them
             unit.session.execute(select(Due.id).where(condition).order_by(Due.id).with_for_update())
         self._charges = load_open_charges(unit.session, parties if len(parties) < _BATCH_SIZE else None)
 
-    def apply(self, record: RecordPayments, give_back: GiveBack) -> list[dict[str, Any]]:
+    def apply(self) -> list[dict[str, Any]]:
         """Record the payments, reversals and refunds, and return the ``BankMatch`` rows to insert."""
         rows: list[dict[str, Any]] = []
         new: list[tuple[dict[str, Any], RecordPayment]] = []
@@ -110,9 +102,7 @@ class BankMatchRecorder:
                 new.append((rows[-1], payment))
             for share in command.shares:
                 if share.kind is MatchKind.CREDIT:
-                    refunded = share._replace(
-                        payment_id=None, refund_id=self._get_or_create_refund(line, share, give_back)
-                    )
+                    refunded = share._replace(payment_id=None, refund_id=self._get_or_create_refund(line, share))
                     rows.append(
                         self._build_match_row(line, len(rows) - first, refunded, is_recorded=share.refund_id is None)
                     )
@@ -123,7 +113,7 @@ class BankMatchRecorder:
                         )
                     )
                     rows[-1]["typed_on"] = self._apply_bank_date(line, share)
-        ids = record(self._unit, [payment for _row, payment in new], self._today) if new else []
+        ids = insert_payments(self._unit, [payment for _row, payment in new], self._today) if new else []
         for (row, payment), id_ in zip(new, ids, strict=True):
             row["payment_id"] = id_
             for due_id in (payment.allocation or ()) if payment.party_id is None else ():
@@ -147,7 +137,7 @@ class BankMatchRecorder:
         """Return the line's date, or the first unlocked date if later, but never after today."""
         return min(max(line.booked_on, self._open_on), self._today)
 
-    def _get_or_create_refund(self, line: BankMovement, share: BankLineShare, give_back: GiveBack) -> int:
+    def _get_or_create_refund(self, line: BankMovement, share: BankLineShare) -> int:
         """Return the id of the share's existing refund, or of a newly recorded one."""
         if share.refund_id is not None:
             refund, match_filter = self._unit.get(Refund, share.refund_id), BankMatch.refund_id == share.refund_id
@@ -157,7 +147,7 @@ class BankMatchRecorder:
             return refund.id
         method = PaymentMethod.CARD if line.is_online else PaymentMethod.TRANSFER
         try:
-            return give_back(
+            return create_credit_refund(
                 self._unit, share.payment_id or 0, -share.amount, self._compute_accounting_date(line), method
             ).id
         except ValidationError as error:
@@ -230,9 +220,9 @@ class BankMatchRecorder:
             )
         if share.payment_id is None:
             return False
-        payment, is_ending = self._unit.get(Payment, share.payment_id), share.kind in self.REVERSAL_KINDS
+        payment, is_ending = self._unit.get(Payment, share.payment_id), share.kind in REVERSAL_KINDS
         match_filter = (BankMatch.payment_id == payment.id) & BankMatch.kind.in_(
-            self.REVERSAL_KINDS if is_ending else (share.kind,)
+            REVERSAL_KINDS if is_ending else (share.kind,)
         )
         read = self._unit.session.scalar
         is_received = read(select(build_payment_received_filter()).select_from(Payment).where(Payment.id == payment.id))
@@ -258,13 +248,13 @@ class BankMatchRecorder:
             return False
         reason = _("Returned unpaid by the bank") if share.kind is MatchKind.BOUNCE else _("Refunded")
         ending = PaymentReversal.BOUNCED if share.kind is MatchKind.BOUNCE else PaymentReversal.REFUNDED
-        self._end(self._unit, payment, reason, self._today, self._compute_accounting_date(line), ending)
+        reverse_payment(self._unit, payment, reason, self._today, self._compute_accounting_date(line), ending)
         return True
 
     def _check_and_claim_target(
         self, share: BankLineShare, number: str, amount: Decimal, match_filter: Any, cancelled_on: date | None
     ) -> None:
-        key = (number, share.kind in self.REVERSAL_KINDS, share.refund_id)
+        key = (number, share.kind in REVERSAL_KINDS, share.refund_id)
         if key in self._claimed or self._unit.session.scalar(select(BankMatch.id).where(match_filter).limit(1)):
             raise AlreadyMatchedError(N_("{number} has its line already: look at the list again."), number=number)
         self._claimed.add(key)

@@ -11,8 +11,8 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.features.association.models import Association
-from secretariat.features.bank.models import BankAccount, BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.features.bank.queries import get_shared_line_ids
 
 

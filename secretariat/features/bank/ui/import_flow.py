@@ -13,8 +13,10 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.rows import AccountRow, BankImportResult
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, format_bank_import_result, format_skipped_line_notices
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -71,14 +73,14 @@ class BankImportPanel(Panel):
         app = self._context.opened
         act(
             self._context,
-            lambda _progress: app.import_sample_statement(),
+            lambda _progress: import_sample_statement(app),
             owner=self,
             on_done=lambda result: self._on_imported(Path(result.file_name), result),
         )
 
     def import_file(self, file: Path, **options: Any) -> None:
         """Import a file in the background; ``options`` carries the answers given so far."""
-        bank = self._context.opened.bank
+        bank = self._context.opened.service(BankService)
         self.ended.emit()
         act(
             self._context,

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     BankLineShare,
     BankMatchProposal,
@@ -21,6 +21,7 @@ from secretariat.features.bank.rules.match_proposal_types import (
     merge_ticket_shares,
     needs_explicit_choice,
 )
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_bank_amount, get_input_currency
 from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.match_proposal_card import ProposalCard, build_share_row
@@ -309,7 +310,7 @@ class LineMatchPane(Panel):
 
     def _on_member_chosen(self, party_id: int | None) -> None:
         """Load and show the line's proposals for the chosen member."""
-        line, bank = self.row, self._context.opened.bank
+        line, bank = self.row, self._context.opened.service(BankService)
         if line is None or party_id is None:
             return
 

@@ -9,7 +9,7 @@ from PySide6.QtGui import QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, merge_ticket_shares
 from secretariat.features.bank.text import format_bank_amount, format_match_clue, format_share_labels
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill

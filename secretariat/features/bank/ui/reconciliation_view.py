@@ -24,6 +24,7 @@ from secretariat.features.bank.rows import (
 )
 from secretariat.features.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_accepted_lines, format_match_confirmation
 from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
 from secretariat.features.bank.ui.import_flow import BankImportPanel
@@ -100,11 +101,11 @@ class BankView(QWidget):
         self.setAcceptDrops(not is_read_only)
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
         self._connect()
-        self.live = LiveQuery(self, context, lambda app: app.bank.detail(), self._show)
+        self.live = LiveQuery(self, context, lambda app: app.service(BankService).detail(), self._show)
         self._payers = LiveQuery(self.line, context, lambda app: app.dues.payers(), self.line.set_payers)
 
     def _connect(self) -> None:
-        bank, left = self._context.opened.bank, self.account_pane
+        bank, left = self._context.opened.service(BankService), self.account_pane
         left.table.current_changed.connect(lambda _entry: self._show_selection())
         left.table.clicked.connect(lambda _index: self._leave_list())
         left.import_requested.connect(self.import_panel.choose_file)
@@ -319,7 +320,7 @@ class BankView(QWidget):
 
     def _remove_statement(self, statement: StatementRow) -> None:
         message = _("Bank statement “{file}” removed", file=statement.file_name)
-        self._run_action(lambda: self._context.opened.bank.remove_statement(statement.id), message)
+        self._run_action(lambda: self._context.opened.service(BankService).remove_statement(statement.id), message)
 
     def _handle_key(self, event: QKeyEvent) -> bool:
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
@@ -346,7 +347,7 @@ class BankView(QWidget):
         self._match([(match_row, shares)], message)
 
     def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
-        bank = self._context.opened.bank
+        bank = self._context.opened.service(BankService)
         self._run_action(
             lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
         )

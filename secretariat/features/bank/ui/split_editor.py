@@ -13,8 +13,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, build_category_share
 from secretariat.features.dues.rows import PayerRow
 from secretariat.features.dues.ui.shared.member_search_field import PayerEdit

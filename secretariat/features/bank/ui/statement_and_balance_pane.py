@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QAbstractItemView
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.bank.rows import BankAccountDetail, StatementRow
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
 from secretariat.ui import theme

@@ -10,9 +10,9 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
-from secretariat.features.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.features.bank.rules.match_proposal_types import (
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,

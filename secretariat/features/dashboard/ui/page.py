@@ -26,12 +26,14 @@ from secretariat.core.routes import (
     Route,
 )
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.bank.service import BankService
 from secretariat.features.dashboard.todos import AssemblyFigures, DashboardContext, DashboardDetail
 from secretariat.features.dashboard.todos.key_figures import compute_member_figures, find_next_assembly
 from secretariat.features.dashboard.todos.prefecture_declaration_todos import find_pending_declaration
 from secretariat.features.dashboard.todos.todo_list import build_dashboard
 from secretariat.features.dashboard.ui.cards import KeyFiguresPanel, RecentChangesCard, UpcomingDatesCard
 from secretariat.features.dashboard.ui.todo_card import TodoCard
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
@@ -76,7 +78,7 @@ class DashboardLoader:
             "letter": self._app.newsletter.find_unsent_issue(),
         }
         self._context_fields["lobbying"] = self._app.charters.lobbying()
-        self._context_fields["grants"] = self._app.grants.deadlines()
+        self._context_fields["grants"] = self._app.service(GrantsService).deadlines()
         self._context_fields["privacy"] = self._app.privacy.reminders()
         return build_dashboard(DashboardContext(**self._context_fields), self._assembly)
 
@@ -135,7 +137,7 @@ class DashboardLoader:
         self._context_fields["debts"] = self._app.dues.debts_detail(self._today)
         self._context_fields["headcounts"] = self._app.dues.headcount_tally()
         self._context_fields["cheques"] = self._app.dues.undeposited_cheques()
-        self._context_fields["bank_days"] = self._app.bank.unmatched_dates()
+        self._context_fields["bank_days"] = self._app.service(BankService).unmatched_dates()
 
     def _load_events(self) -> None:
         today, events = self._today, self._app.events

@@ -15,7 +15,7 @@ from secretariat.features.dues.models import Allocation, Due, Payment
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
-from secretariat.features.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader, load_debtors
+from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
 from secretariat.features.dues.queries.payments_and_credits import load_credits, load_payment_rows
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentRow
@@ -34,10 +34,10 @@ from secretariat.features.members.rules.field_definitions_and_defaults import TE
 _PHONE_INDEX = TEMPLATE_FACTS.index("phone")
 
 
-def load_debts_detail(session: Session, on: date, at_bank: PendingBankPaymentsLoader | None = None) -> DebtsDetail:
+def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
     all_debtors, bounced_emails = (
-        load_debtors(session, on, load_unpaid_dues(session, on), at_bank),
+        load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True),
         load_bounced_addresses(session),
     )
     credit_by_party = {

@@ -1,7 +1,4 @@
-"""Load deposit slips, payment batches and undeposited cheques.
-
-The ``matches`` argument is a subquery of bank line matches, giving the ids of the matched deposit slips and payments.
-"""
+"""Load deposit slips, payment batches and undeposited cheques."""
 
 from __future__ import annotations
 
@@ -9,10 +6,11 @@ from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, Subquery, exists, func, select
+from sqlalchemy import ColumnElement, Subquery, exists, func, select, union_all
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, Payment
 from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_allocation_held
 from secretariat.features.dues.queries.payments_and_credits import load_bank_names, load_open_charges
@@ -41,23 +39,28 @@ def format_deposit_slip_number(on: date, rank: int) -> str:
     return f"{format_deposit_slip_prefix(on)}-{rank:03d}"
 
 
-def is_undeposited(matches: Subquery) -> ColumnElement[bool]:
+def select_bank_matches() -> Subquery:
+    """Select the ``slip_id``, ``payment_id`` and ``refund_id`` of what the bank has confirmed."""
+    return union_all(*(select_ids() for select_ids in BANK_MATCHES.all())).subquery()
+
+
+def is_undeposited() -> ColumnElement[bool]:
     """Build the SQL condition that a payment is not cancelled, on a deposit slip or bank-matched."""
-    is_matched = exists().where(matches.c.payment_id == Payment.id)
+    is_matched = exists().where(select_bank_matches().c.payment_id == Payment.id)
     return Payment.cancelled_on.is_(None) & Payment.slip_id.is_(None) & ~is_matched
 
 
-def is_awaiting_deposit(matches: Subquery, on: date) -> ColumnElement[bool]:
+def is_awaiting_deposit(on: date) -> ColumnElement[bool]:
     """Build the SQL condition that a payment is a cheque that can be deposited on a date."""
-    return (Payment.deposit_from <= on) & is_undeposited(matches)
+    return (Payment.deposit_from <= on) & is_undeposited()
 
 
 def load_deposit_slip_rows(
-    session: Session, matches: Subquery, *conditions: ColumnElement[bool], limit: int | None = None
+    session: Session, *conditions: ColumnElement[bool], limit: int | None = None
 ) -> tuple[DepositSlipRow, ...]:
     """Load the deposit slips matching SQL conditions, latest first."""
     query = (
-        select(DepositSlip, exists().where(matches.c.slip_id == DepositSlip.id))
+        select(DepositSlip, exists().where(select_bank_matches().c.slip_id == DepositSlip.id))
         .where(*conditions)
         .order_by(DepositSlip.id.desc())
     )
@@ -67,12 +70,10 @@ def load_deposit_slip_rows(
     )
 
 
-def load_undeposited_cheques(
-    session: Session, matches: Subquery, on: date, excluded_ids: Collection[int] = ()
-) -> UndepositedCheques:
+def load_undeposited_cheques(session: Session, on: date, excluded_ids: Collection[int] = ()) -> UndepositedCheques:
     """Load the cheques that can be deposited on a date, and the held cheques."""
     query = select(Payment.id, Payment.amount, Payment.deposit_from).order_by(Payment.id)
-    cheques = session.execute(query.where(is_awaiting_deposit(matches, on), Payment.id.not_in(excluded_ids))).all()
+    cheques = session.execute(query.where(is_awaiting_deposit(on), Payment.id.not_in(excluded_ids))).all()
     return UndepositedCheques(
         ids=tuple(cheque.id for cheque in cheques),
         total=sum((cheque.amount for cheque in cheques), ZERO),
@@ -163,9 +164,7 @@ def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool
     )
 
 
-def load_payment_batch_detail(
-    session: Session, matches: Subquery, on: date, ids: Collection[int]
-) -> PaymentBatchDetail:
+def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:
     """Load the batch entry screen: the given payments not yet deposited, other cheques, recent slips."""
     # A cheque without ``deposit_from`` was deposited without a slip.
     is_in_batch = Payment.deposit_from.is_not(None) | (Payment.method != PaymentMethod.CHEQUE)
@@ -178,11 +177,9 @@ def load_payment_batch_detail(
         or 0
     )
     return PaymentBatchDetail(
-        lines=load_batch_lines(session, on, Payment.id.in_(ids), is_undeposited(matches), is_in_batch),
-        waiting=load_undeposited_cheques(session, matches, on, ids),
-        deposit_slips=load_deposit_slip_rows(
-            session, matches, DepositSlip.cancelled_on.is_(None), limit=_LATEST_DEPOSIT_SLIPS
-        ),
+        lines=load_batch_lines(session, on, Payment.id.in_(ids), is_undeposited(), is_in_batch),
+        waiting=load_undeposited_cheques(session, on, ids),
+        deposit_slips=load_deposit_slip_rows(session, DepositSlip.cancelled_on.is_(None), limit=_LATEST_DEPOSIT_SLIPS),
         number=format_deposit_slip_number(on, year_count + 1),
         banks=load_bank_names(session),
         currency=load_currency(session).code,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -11,7 +11,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_association, load_time_zone
+from secretariat.features.association.queries import load_association, load_enabled_features, load_time_zone
+from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.features.dues.models import Allocation, Due, Invoice, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
@@ -29,21 +30,17 @@ from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rules import ENDED
 
-PendingBankPaymentsLoader = Callable[[Session], Mapping[int, date]]
-"""Callback returning, by party id, the date of an unmatched bank line that probably pays the member's dues.
-
-It is injected because dues may not import the bank package.
-"""
-
 
 def load_debtors(
-    session: Session, on: date, dues: Iterable[DueRow], at_bank: PendingBankPaymentsLoader | None = None
+    session: Session, on: date, dues: Iterable[DueRow], *, checks_bank: bool = False
 ) -> tuple[Debtor, ...]:
     """Load the members who owe the given dues, with their reminder history, sorted by name.
 
-    Runs nine SQL statements, plus those of ``at_bank``.
+    Runs nine SQL statements, and more with ``checks_bank``, which looks for payments not recorded yet.
     """
-    bank_dates = at_bank(session) if at_bank is not None else {}
+    bank_dates: dict[int, date] = {}
+    for load_dates in PROBABLE_PAYMENTS.enabled(load_enabled_features(session)) if checks_bank else ():
+        bank_dates |= load_dates(session)
     owed: dict[int, list[DueRow]] = {}
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)

@@ -1,10 +1,9 @@
 """Assemble the dues service from the actions on scales, campaigns, invoices and payments."""
 
-from secretariat.db.undo import UndoLog
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.due_adjustment_and_collection import DueActions
-from secretariat.features.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, check_invoices_preserved
+from secretariat.features.dues.service.invoices import InvoiceActions
 from secretariat.features.dues.service.reassign_payment_to_member import PaymentAssignmentActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
@@ -14,12 +13,3 @@ class DuesService(
     CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, PaymentAssignmentActions, ScaleActions
 ):
     """Call dues, record payments and manage scales; each public method is one action or one query."""
-
-    def register_counters(self, log: UndoLog) -> None:
-        """Register the undo handlers that cancel a payment or credit an invoice.
-
-        Numbered records are never deleted.
-        """
-        super().register_counters(log)
-        log.register(INVOICES_COUNTER, self._undo_invoices)
-        log.add_guard(check_invoices_preserved)

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import Subquery, select
+from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.db.store import Store
-from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_association_detail
+from secretariat.features.association.queries import load_association_detail, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment
@@ -44,7 +42,7 @@ from secretariat.features.dues.service.payments import (
 )
 from secretariat.pdf.atomic_file_output import Target
 
-_COUNTER = "dues.undo_slip"
+DEPOSIT_SLIP_COUNTER = "dues.undo_slip"
 
 
 class DepositSlipFinalError(UserError):
@@ -52,27 +50,13 @@ class DepositSlipFinalError(UserError):
 
 
 class DepositSlipActions(PaymentActions):
-    """Manage payment batches and deposit slips.
-
-    ``matches`` builds a subquery of the deposit slip, payment and refund ids matched with bank lines.
-    """
-
-    def __init__(self, store: Store, matches: Callable[[], Subquery]) -> None:
-        super().__init__(store)
-        self._matches = matches
-
-    def register_counters(self, log: UndoLog) -> None:
-        """Register the undo handler that cancels a deposit slip and keeps its number."""
-        super().register_counters(log)
-        log.register(_COUNTER, self._cancel_deposit_slip)
+    """Manage payment batches and deposit slips."""
 
     def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
         """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""
         with self._store.read() as unit:
             waiting = unit.session.scalars(
-                select(Payment.id).where(
-                    deposit_slips_and_batches.is_awaiting_deposit(self._matches(), self._today(unit))
-                )
+                select(Payment.id).where(deposit_slips_and_batches.is_awaiting_deposit(self._today(unit)))
             )
             return queries.load_payment_rows(unit.session, since, ids, set(waiting))
 
@@ -91,19 +75,19 @@ class DepositSlipActions(PaymentActions):
     def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:
         """Load the batch entry data for those given payments that are neither cancelled nor deposited."""
         with self._store.read() as unit:
-            return deposit_slips_and_batches.load_payment_batch_detail(
-                unit.session, self._matches(), self._today(unit), payment_ids
-            )
+            return deposit_slips_and_batches.load_payment_batch_detail(unit.session, self._today(unit), payment_ids)
 
     def undeposited_cheques(self) -> UndepositedCheques:
         """Load the cheques that can be deposited today."""
         with self._store.read() as unit:
-            return deposit_slips_and_batches.load_undeposited_cheques(unit.session, self._matches(), self._today(unit))
+            return deposit_slips_and_batches.load_undeposited_cheques(unit.session, self._today(unit))
 
     def deposit_slips(self) -> tuple[DepositSlipRow, ...]:
         """Load all deposit slips, including cancelled ones, latest first."""
         with self._store.read() as unit:
-            return deposit_slips_and_batches.load_deposit_slip_rows(unit.session, self._matches())
+            return deposit_slips_and_batches.load_deposit_slip_rows(
+                unit.session,
+            )
 
     def write_deposit_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
         """Write both copies of a deposit slip as a PDF and return the page count.
@@ -115,9 +99,7 @@ class DepositSlipActions(PaymentActions):
 
         with self._store.read() as unit:
             _check_not_cancelled(unit.get(DepositSlip, slip_id))
-            (deposit_slip,) = deposit_slips_and_batches.load_deposit_slip_rows(
-                unit.session, self._matches(), DepositSlip.id == slip_id
-            )
+            (deposit_slip,) = deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == slip_id)
             lines = deposit_slips_and_batches.load_batch_lines(
                 unit.session, self._today(unit), Payment.slip_id == slip_id
             )
@@ -177,10 +159,8 @@ class DepositSlipActions(PaymentActions):
                 cheque.slip_id = deposit_slip.id
             total = format_money(deposit_slip.total, load_currency(unit.session))
             unit.label(N_("Slip {number} of {total} made"), number=deposit_slip.number, total=total)
-            unit.set_undo_handler(_COUNTER, id=deposit_slip.id)
-            return deposit_slips_and_batches.load_deposit_slip_rows(
-                unit.session, self._matches(), DepositSlip.id == deposit_slip.id
-            )[0]
+            unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
+            return deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0]
 
     def undo_deposit_slip(self, slip_id: int) -> None:
         """Cancel a deposit slip, keeping its number, so that its cheques await deposit again.
@@ -189,7 +169,7 @@ class DepositSlipActions(PaymentActions):
         """
         with self._store.write(N_("Slip undone")) as unit:
             unit.label(N_("Slip {number} undone"), number=unit.get(DepositSlip, slip_id).number)
-            self._cancel_deposit_slip(unit, {"id": slip_id})
+            cancel_deposit_slip(unit, {"id": slip_id})
 
     def mark_cheque_deposited(self, command: RecordChequeDeposit) -> None:
         """Record that a cheque was deposited without a slip; a held cheque counts as received from then on.
@@ -220,7 +200,7 @@ class DepositSlipActions(PaymentActions):
         unit.session.execute(query.execution_options(populate_existing=True)).all()
         payment = unit.load(Payment, payment_id, version)
         is_matched = unit.session.scalar(
-            select(~deposit_slips_and_batches.is_undeposited(self._matches())).where(Payment.id == payment_id)
+            select(~deposit_slips_and_batches.is_undeposited()).where(Payment.id == payment_id)
         )
         check_payment_editable(unit, payment, is_matched=bool(is_matched))
         return payment
@@ -262,29 +242,29 @@ class DepositSlipActions(PaymentActions):
                     reallocate(unit, allocation, {allocation.due_id: balance} if balance else {}, on)
         return cheques
 
-    def _cancel_deposit_slip(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
-        unit.session.execute(select(DepositSlip.id).where(DepositSlip.id == values["id"]).with_for_update())
-        deposit_slip = unit.get(DepositSlip, values["id"])
-        unit.session.refresh(deposit_slip)
-        _check_not_cancelled(deposit_slip)
-        if deposit_slips_and_batches.load_deposit_slip_rows(
-            unit.session, self._matches(), DepositSlip.id == deposit_slip.id
-        )[0].is_matched:
-            raise DepositSlipFinalError(
-                N_("The bank has credited the slip {number}: it is no longer undone."), number=deposit_slip.number
-            )
-        bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
-        if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
-            raise DepositSlipFinalError(
-                N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
-                name=get_payer_name(unit, unpaid),
-                number=deposit_slip.number,
-            )
-        deposit_slip.cancelled_on = self._today(unit)
-        for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
-            cheque.slip_id = None
-            if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
-                _hold_cheque_again(unit, cheque)
+
+def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo a deposit slip by cancelling it, so that it keeps its number."""
+    unit.session.execute(select(DepositSlip.id).where(DepositSlip.id == values["id"]).with_for_update())
+    deposit_slip = unit.get(DepositSlip, values["id"])
+    unit.session.refresh(deposit_slip)
+    _check_not_cancelled(deposit_slip)
+    if deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0].is_matched:
+        raise DepositSlipFinalError(
+            N_("The bank has credited the slip {number}: it is no longer undone."), number=deposit_slip.number
+        )
+    bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
+    if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
+        raise DepositSlipFinalError(
+            N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
+            name=get_payer_name(unit, unpaid),
+            number=deposit_slip.number,
+        )
+    deposit_slip.cancelled_on = load_today(unit)
+    for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
+        cheque.slip_id = None
+        if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
+            _hold_cheque_again(unit, cheque)
 
 
 def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
-from typing import Any
 
 from sqlalchemy import select
 
@@ -12,7 +11,6 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, check_amount
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.dues import queries
@@ -31,7 +29,6 @@ from secretariat.features.dues.queries.debts_by_member import (
     load_debts_detail,
     load_member_payments,
 )
-from secretariat.features.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debt_collection import DebtsDetail
@@ -47,10 +44,6 @@ class DuePaidError(UserError):
 
 class DueActions(BaseService):
     """Read and change the dues of individual members."""
-
-    def __init__(self, store: Store, *, at_bank: PendingBankPaymentsLoader | None = None, **others: Any) -> None:
-        super().__init__(store, **others)
-        self._at_bank = at_bank
 
     def member_dues(self, party_id: int, on: date | None = None) -> tuple[DueRow, ...]:
         """Load the dues of one member as of a date (default: today), latest first."""
@@ -75,7 +68,7 @@ class DueActions(BaseService):
     def debts_detail(self, on: date | None = None) -> DebtsDetail:
         """Load the debts by member, with each one's next reminder or the reason for withholding it."""
         with self._store.read() as unit:
-            return load_debts_detail(unit.session, on or self._today(unit), self._at_bank)
+            return load_debts_detail(unit.session, on or self._today(unit))
 
     def payments_for(self, party_id: int) -> tuple[PaymentRow, ...]:
         """Load the payments made by a member or by others for its dues, latest first."""

@@ -20,7 +20,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.association.queries import load_association_detail
+from secretariat.features.association.queries import load_association_detail, load_today
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CreditInvoice, IssueInvoices
@@ -101,15 +101,15 @@ class InvoiceActions(BaseService):
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
 
-    def _undo_invoices(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
-        active_ids = [row.id for row in queries.load_invoice_rows(unit.session, values["ids"]) if row.is_active]
-        if not active_ids:
-            raise NothingToUndoError(N_("This invoice was cancelled already."))
-        reason, today = _("Issued by mistake"), self._today(unit)
-        notes = [
-            issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids
-        ]
-        unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
+
+def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo invoices by credit notes; being numbered, they are never deleted."""
+    active_ids = [row.id for row in queries.load_invoice_rows(unit.session, values["ids"]) if row.is_active]
+    if not active_ids:
+        raise NothingToUndoError(N_("This invoice was cancelled already."))
+    reason, today = _("Issued by mistake"), load_today(unit)
+    notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
+    unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
 
 
 def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:

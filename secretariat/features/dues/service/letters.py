@@ -17,7 +17,6 @@ from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import MeetingKind
@@ -31,11 +30,11 @@ from secretariat.features.dues.documents.request_and_reminder_letters import (
     HeadcountRequestLetters,
     ReminderLetters,
 )
+from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
 from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Payment
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
-    PendingBankPaymentsLoader,
     find_acknowledged_payers,
     load_debtors,
     load_payers,
@@ -62,7 +61,7 @@ from secretariat.features.dues.text.letter_template_types import (
 )
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document, load_previous_messages
-from secretariat.features.mail.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
+from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules import UNDELIVERED_STATES
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.service.optional_attachment_builders import build_previous_documents_enclosure
@@ -72,22 +71,7 @@ from secretariat.features.members.rows import MemberAddressee
 
 
 class DuesLettersService(LetterServiceBase):
-    """Load the data and recipients of each kind of dues letter, with the reasons for exclusions.
-
-    Callbacks supply data from packages that dues may not import: ``next_vote`` finds the next meeting at which only
-    paid-up members vote; ``with_call`` returns the enclosures of a call for a year and parties.
-    """
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        next_vote: Callable[[Session, date], date | None] = lambda _session, _on: None,
-        at_bank: PendingBankPaymentsLoader | None = None,
-        with_call: Callable[[Store, ReadUnit, int, Collection[int]], Iterable[Enclosure]] = lambda *_given: (),
-    ) -> None:
-        super().__init__(store)
-        self._next_vote, self._at_bank, self._with_call = next_vote, at_bank, with_call
+    """Load the data and recipients of each kind of dues letter, with the reasons for exclusions."""
 
     def prepare_calls(self, year: int) -> DuesCallLetters:
         """Prepare the letters calling a year's dues, with unpaid dues of earlier years.
@@ -110,13 +94,18 @@ class DuesLettersService(LetterServiceBase):
                 return _find_call_exclusion(debtor, previous.get(party_id), called[party_id])
 
             previous = load_previous_messages(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
+            enclosures = [
+                enclosure
+                for build in CALL_ENCLOSURES.enabled(association_queries.load_enabled_features(session))
+                for enclosure in build(self._store, unit, year, called)
+            ]
             return DuesCallLetters(
                 **self._load_letter_fields(
                     unit,
                     DUES_CALL,
                     [debtor.reader for debtor in recipients],
                     with_bank=True,
-                    annexes=self._with_call(self._store, unit, year, called),
+                    annexes=enclosures,
                 ),
                 title=_("Call for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
@@ -189,12 +178,13 @@ class DuesLettersService(LetterServiceBase):
     def prepare_reminders(self, party_ids: Collection[int] = ()) -> ReminderLetters:
         """Prepare payment reminders of the right level for the given members, or for all overdue members."""
         with self._store.read() as unit:
+            vote_dates = (find_vote(unit.session, self._today(unit)) for find_vote in NEXT_VOTES.all())
             return ReminderLetters(
                 **self._load_overdue_fields(unit, DUES_REMINDER, party_ids),
                 title=_("Remind late dues"),
                 called=_("Reminder of dues"),
                 versions_title=_("By delay"),
-                assembly=self._next_vote(unit.session, self._today(unit)),
+                assembly=min(filter(None, vote_dates), default=None),
             )
 
     def prepare_formal_notices(self, party_ids: Collection[int] = ()) -> FormalNoticeLetters:
@@ -337,7 +327,7 @@ class DuesLettersService(LetterServiceBase):
             for due in queries.load_unpaid_dues(session, on)
             if due.overdue and (not party_ids or due.party_id in party_ids)
         ]
-        recipients = load_debtors(session, on, late, self._at_bank)
+        recipients = load_debtors(session, on, late, checks_bank=True)
         is_notice = kind is FORMAL_NOTICE
 
         def get_exclusion(debtor: Debtor) -> Reason | None:

@@ -16,10 +16,10 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.progress import Progress
-from secretariat.db.undo import NothingToUndoError, UndoLog
+from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AllocatePaymentCredit, CancelPayment, RecordPayment
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
@@ -49,7 +49,7 @@ PAYMENT_TABLES = frozenset(
 )  # the tables that a payment changes
 _MAX_IDS_IN_QUERY = 5_000
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
-_COUNTER = "dues.cancel_payments"
+PAYMENTS_COUNTER = "dues.cancel_payments"
 
 
 class OverpaidError(UserError):
@@ -81,10 +81,6 @@ class PaymentActions(BaseService):
         """Load the initial data of the payment form for a member; fail if the member no longer exists."""
         with self._store.read() as unit:
             return queries.load_payment_draft(unit.session, party_id, self._today(unit))
-
-    def register_counters(self, log: UndoLog) -> None:
-        """Register the undo handler that cancels a payment; being numbered, it is never deleted."""
-        log.register(_COUNTER, self._undo_payments)
 
     def record_payment(self, command: RecordPayment) -> int:
         """Record a payment, allocate it to dues, and return its id.
@@ -132,7 +128,7 @@ class PaymentActions(BaseService):
             setattr(payment, column, value)
         add_allocations(unit, unit.add(payment).id, split, None if first > command.paid_on else command.paid_on)
         if corrected is None:
-            unit.set_undo_handler(_COUNTER, first_id=payment.id, last_id=payment.id)
+            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
         return payment.id
 
     def record_payments(self, commands: Sequence[RecordPayment], progress: Progress | None = None) -> int:
@@ -140,7 +136,7 @@ class PaymentActions(BaseService):
         with self._store.write(N_("{count} payments recorded"), count=len(commands)) as unit:
             ids = insert_payments(unit, commands, self._today(unit), progress)
             if ids:
-                unit.set_undo_handler(_COUNTER, first_id=ids[0], last_id=ids[-1])
+                unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
             return len(ids)
 
     def use_credit(self, party_id: int) -> Decimal:
@@ -203,17 +199,19 @@ class PaymentActions(BaseService):
                 raise ValidationError({"ended_on": error})
             reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
 
-    def _undo_payments(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
-        rows = unit.session.scalars(
-            select(Payment)
-            .where(Payment.id.between(values["first_id"], values["last_id"]), Payment.cancelled_on.is_(None))
-            .order_by(Payment.id)
-        ).all()
-        if not rows:
-            raise NothingToUndoError(N_("This payment was cancelled already."))
-        for payment in rows:
-            check_payment_editable(unit, payment)
-            reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+
+def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo payments by cancelling them; being numbered, they are never deleted."""
+    rows = unit.session.scalars(
+        select(Payment)
+        .where(Payment.id.between(values["first_id"], values["last_id"]), Payment.cancelled_on.is_(None))
+        .order_by(Payment.id)
+    ).all()
+    if not rows:
+        raise NothingToUndoError(N_("This payment was cancelled already."))
+    for payment in rows:
+        check_payment_editable(unit, payment)
+        reverse_payment(unit, payment, _("Entered by mistake"), load_today(unit))
 
 
 def reverse_payment(

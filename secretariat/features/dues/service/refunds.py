@@ -15,6 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.models import Allocation, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.queries.deposit_slips_and_batches import select_bank_matches
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipActions
@@ -51,7 +52,7 @@ class RefundActions(DepositSlipActions):
         Raises ``PaymentNotEditableError`` if the refund is matched with a bank line.
         """
         with self._store.write(N_("Refund taken away")) as unit:
-            if unit.session.scalar(select(exists().where(self._matches().c.refund_id == refund_id))):
+            if unit.session.scalar(select(exists().where(select_bank_matches().c.refund_id == refund_id))):
                 raise PaymentNotEditableError(
                     N_("This refund is a line of the bank: have that line decided again in “Bank”.")
                 )

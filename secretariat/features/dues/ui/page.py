@@ -32,6 +32,7 @@ from secretariat.core.routes import (
     Route,
 )
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.dues.ui.campaign_view import CampaignView
 from secretariat.features.dues.ui.debts_view import DebtsView
@@ -40,6 +41,7 @@ from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payments_view import PaymentsView
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.grants.rules import NEAR_DAYS
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.view import GrantsView
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -89,11 +91,11 @@ class DuesPage(Page):
         LiveQuery(
             self,
             context,
-            lambda app: (*app.dues.debtor_summary(), len(app.bank.unmatched_dates())),
+            lambda app: (*app.dues.debtor_summary(), len(app.service(BankService).unmatched_dates())),
             self._update_tab_titles,
         ).set_low_priority()
         LiveQuery(
-            self, context, lambda app: len(app.grants.deadlines(NEAR_DAYS)), self._update_grants_title
+            self, context, lambda app: len(app.service(GrantsService).deadlines(NEAR_DAYS)), self._update_grants_title
         ).set_low_priority()
 
     @cached_property

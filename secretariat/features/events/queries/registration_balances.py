@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, func, or_, select, union_all
 from sqlalchemy.orm import Session
 
+from secretariat.features.accounting.models import BankMatch
 from secretariat.features.accounting.rows import PeriodTicketRow
-from secretariat.features.bank.models import BankMatch
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, Registration, RegistrationPayment

@@ -11,11 +11,11 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, select, true
 from sqlalchemy.orm import Session
 
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, detect_payment_method
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_active_locks
-from secretariat.features.bank.models import BankAccount, BankLine, BankMatch
-from secretariat.features.bank.rules.line_text_parsing import detect_payment_method
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
 from secretariat.features.events.rules.ticket_prices_and_balances import (
@@ -116,6 +116,12 @@ def load_registration_payments(
             TicketPaymentEntry(amount, on, PaymentMethod.CARD if is_online else detect_payment_method(text), is_online)
         )
     return payments
+
+
+def find_ticket_issues(session: Session, first_on: date, last_on: date) -> list[ClosingIssue]:
+    """Return a closing issue for ticket money that is in no account, if there is any (decision 055)."""
+    missing = compute_unbanked_ticket_total(session, first_on, last_on)
+    return [ClosingIssue(lack=ClosingIssueKind.PLACES, amount=missing)] if missing else []
 
 
 def compute_unbanked_ticket_total(session: Session, first_on: date, last_on: date) -> Decimal:

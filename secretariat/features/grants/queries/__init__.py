@@ -12,10 +12,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import Currency, get_currency
 from secretariat.core.text_normalization import normalize
+from secretariat.features.accounting.models import BankLine, BankMatch
+from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
-from secretariat.features.bank.models import BankLine, BankMatch
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantStep
 from secretariat.features.grants.rows import (
     GrantBankLine,

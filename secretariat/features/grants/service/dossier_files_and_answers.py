@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -21,13 +20,13 @@ from secretariat.db.attachments import (
     read_attachment_file,
     store_attachment,
 )
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_association_detail, load_logo
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
 from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.models import Expense, Funder, Grant, GrantFile
 from secretariat.features.grants.queries import dossier_readiness, grant_details, load_financial_year
+from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.grants.rows import YearActivitySummary
 from secretariat.features.grants.rows.dossier import DossierFile, GrantDossier
 from secretariat.features.grants.rules import GrantStepKind
@@ -42,24 +41,17 @@ from secretariat.features.grants.rules.dossier_documents_and_questions import (
 from secretariat.features.grants.service.base_service import GrantServiceBase
 from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.members.queries import count_active_members
+from secretariat.features.reports.service.api import render_frozen_report
 
 if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter
 
-YearFiguresLoader = Callable[[Session, int, datetime], tuple[bool, Mapping[str, int]]]
-"""Returns (whether a year's report is frozen, its figures ``came``, ``events`` and ``participations``)."""
-FrozenReportLoader = Callable[[Session, int], tuple[str, bytes] | None]
-
 
 class GrantDossierActions(GrantServiceBase):
-    """Manage grant dossiers. The annual report is a higher layer, so its loaders are injected."""
-
-    def __init__(self, store: Store, *, figures: YearFiguresLoader, load_frozen_report: FrozenReportLoader) -> None:
-        super().__init__(store)
-        self._load_figures, self._load_frozen_report = figures, load_frozen_report
+    """Manage grant dossiers."""
 
     def _load_activity(self, session: Session, year: int) -> YearActivitySummary:
-        is_frozen, counts = self._load_figures(session, year, self._store.clock.now())
+        is_frozen, counts = load_grant_year_figures(session, year, self._store.clock.now())
         return YearActivitySummary(
             label=load_financial_year(session, year).label,
             is_frozen=is_frozen,
@@ -231,7 +223,7 @@ class GrantDossierActions(GrantServiceBase):
                     sources.append(
                         (document.kind, document.title, writer.render_document(document.kind, document.title), True)
                     )
-                elif frozen := self._load_frozen_report(session, dossier.year):
+                elif frozen := render_frozen_report(session, dossier.year):
                     sources.append((document.kind, *frozen, False))
         files = []
         for index, (document_kind, name, content, is_generated) in enumerate(sources):

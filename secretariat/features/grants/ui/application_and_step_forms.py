@@ -28,6 +28,7 @@ from secretariat.features.grants.rules import (
     compute_grant_payment_due_date,
     compute_report_due_date,
 )
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text import format_grant_amount
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
@@ -82,7 +83,7 @@ def open_grant_form(
     page: Page, overview: GrantsOverview, row: GrantRow | None, on_saved: Callable[[int], object]
 ) -> FormDialog:
     """Open the form to create or edit a grant application. ``on_saved`` receives the grant's id."""
-    service, saved = page.context.opened.grants, []
+    service, saved = page.context.opened.service(GrantsService), []
     form = FormWidget()
     form.add(
         "funder",
@@ -144,7 +145,7 @@ def _build_date_field(row: GrantRow, tense: DateTense) -> DateEdit:
 
 def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_sent: bool = False) -> FormDialog:
     """Open the form of a grant step other than a payment. ``is_sent`` prefills today's date."""
-    service, step = page.context.opened.grants, row.step(kind)
+    service, step = page.context.opened.service(GrantsService), row.step(kind)
     form = FormWidget()
     values: dict[str, Any] = {"done_on": step.done_on or (row.today if is_sent else None), "due_on": step.due_on}
     fixed_values: dict[str, Any] = {"subsidy_id": row.id, "version": row.version}
@@ -201,7 +202,10 @@ def open_grant_instalment_form(
     page: Page, row: GrantRow, step: GrantStepRow, unlinked_lines: Sequence[GrantBankLine], line_id: int | None = None
 ) -> FormDialog:
     """Open the form of an expected or received payment. Choosing a bank line sets its date and amount."""
-    service, lines = page.context.opened.grants, {bank_line.id: bank_line for bank_line in unlinked_lines}
+    service, lines = (
+        page.context.opened.service(GrantsService),
+        {bank_line.id: bank_line for bank_line in unlinked_lines},
+    )
     if step.line_id and step.done_on and step.amount:
         lines[step.line_id] = GrantBankLine(id=step.line_id, on=step.done_on, amount=step.amount, text="")
     choices = [

@@ -18,6 +18,7 @@ from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp
 from secretariat.features.grants.rows import GrantDetail, GrantFileRow
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import DOCUMENTS_BY_STEP, GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -50,7 +51,7 @@ def attach_grant_files(
         paths = [chosen]
     problem: ResultStrip | None = getattr(owner, "problem", None)
     if paths:
-        service = context.opened.grants
+        service = context.opened.service(GrantsService)
         if problem is not None:
             problem.set_result("bad", "")
         act(
@@ -128,7 +129,7 @@ class GrantFilesDialog(ModalDialog):
         FileDropOverlay(self, lambda: detail.row.title if can_write else "", self._ask_document_kind)
         self._show(detail)
         (self.table if detail.files else self.attach_button).setFocus()
-        LiveQuery(self, context, lambda app: app.grants.detail(detail.row.id), self._show)
+        LiveQuery(self, context, lambda app: app.service(GrantsService).detail(detail.row.id), self._show)
 
     def _show(self, detail: GrantDetail) -> None:
         self._detail = detail
@@ -156,7 +157,7 @@ class GrantFilesDialog(ModalDialog):
 
     def _remove(self) -> None:
         if (file := self.table.current_row()) is not None and self.attach_button.isEnabled():
-            service = self._context.opened.grants
+            service = self._context.opened.service(GrantsService)
             act(
                 self._context,
                 lambda _progress: service.remove_file(file.id),
@@ -167,7 +168,7 @@ class GrantFilesDialog(ModalDialog):
     def _open(self) -> None:
         if (file := self.table.current_row()) is None:
             return
-        service = self._context.opened.grants
+        service = self._context.opened.service(GrantsService)
 
         def write_temp_copy(_progress: Progress) -> Path:
             target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(file.name))

@@ -18,6 +18,7 @@ from secretariat.features.grants.documents.dossier_bundle import build_dossier_f
 from secretariat.features.grants.rows.dossier import DossierDocumentRow, DossierFile, GrantDossier
 from secretariat.features.grants.rules import GrantStatus
 from secretariat.features.grants.rules.dossier_documents_and_questions import DocumentReadiness, GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.features.grants.ui.attachments import attach_grant_files, get_position_below, show_document_kind_menu
 from secretariat.features.grants.ui.grant_detail_cards import build_readiness_pill
@@ -83,7 +84,7 @@ class GrantDossierDialog(ModalDialog):
         self._build()
         FileDropOverlay(self, lambda: grant.title if self._can_write else "", self._ask_file)
         self._show(dossier)
-        LiveQuery(self, context, lambda app: app.grants.dossier(grant.id, dossier.step), self._show)
+        LiveQuery(self, context, lambda app: app.service(GrantsService).dossier(grant.id, dossier.step), self._show)
         self.finished.connect(self._cancel_collection)
 
     def _build(self) -> None:
@@ -195,7 +196,7 @@ class GrantDossierDialog(ModalDialog):
         )
         if comparable != self._collected_for:
             self._cancel_collection()
-            self._collected_for, self.files, service = comparable, None, self._context.opened.grants
+            self._collected_for, self.files, service = comparable, None, self._context.opened.service(GrantsService)
             self._collect_job = act(
                 self._context,
                 lambda progress: service.collect_dossier_files(dossier, progress),
@@ -309,7 +310,7 @@ class GrantDossierDialog(ModalDialog):
         self.problem.set_result("bad", str(error))
 
     def _set_required(self, documents: Sequence[DossierDocumentRow], is_wanted: bool) -> None:
-        service, dossier = self._context.opened.grants, self.dossier
+        service, dossier = self._context.opened.service(GrantsService), self.dossier
         requirements = {document.kind: is_wanted for document in documents}
         if self._can_write:
             act(
@@ -345,7 +346,7 @@ class GrantDossierDialog(ModalDialog):
             target := self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
         ):
             return
-        service = self._context.opened.grants
+        service = self._context.opened.service(GrantsService)
         self.problem.set_result("bad", "")
         self._save_job = act(
             self._context,

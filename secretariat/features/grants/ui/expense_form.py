@@ -15,6 +15,7 @@ from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.commands import SaveGrantExpense
 from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow
 from secretariat.features.grants.rules import ExpenseCategory, shares_and_funding_limits
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.application_and_step_forms import (
     PERCENT_ERROR,
     add_remove_button,
@@ -46,7 +47,7 @@ def open_expense_form(
     page: Page, detail: GrantDetail, actions: Sequence[str], cost: GrantExpenseRow | None
 ) -> FormDialog:
     """Open the form to add or edit an expense, or to give the grant's action a share of one."""
-    service, row = page.context.opened.grants, detail.row
+    service, row = page.context.opened.service(GrantsService), detail.row
     salaries = next(
         (expense for expense in detail.costs if expense.nature is ExpenseCategory.STAFF and expense is not cost), None
     )

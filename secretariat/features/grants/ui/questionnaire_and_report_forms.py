@@ -20,6 +20,7 @@ from secretariat.features.grants.rules.dossier_documents_and_questions import (
     get_cerfa_number,
 )
 from secretariat.features.grants.rules.shares_and_funding_limits import parse_full_time_equivalent
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text import format_budget_variance
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -57,7 +58,7 @@ def _open_dialog(
         verb=_("Save"),
         over=over,
         make=lambda values: SaveGrantAnswers(subsidy_id=row.id, version=row.version, answers=values),
-        send=page.context.opened.grants.save_answers,
+        send=page.context.opened.service(GrantsService).save_answers,
         size=QSize(720, min(640, 290 + 72 * len(form.fields))),
         draft_name=f"subsidy-answers:{row.id}:{STORY_KEY if STORY_KEY in form.fields else dossier.step}",
     )

@@ -19,6 +19,7 @@ from secretariat.features.grants.rows import GrantBankLine, GrantExpenseRow, Gra
 from secretariat.features.grants.rows.dossier import GrantDossier
 from secretariat.features.grants.rules import PAYMENT_STEPS, GrantStatus, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui import application_and_step_forms, grant_detail_cards
 from secretariat.features.grants.ui.attachments import GrantFilesDialog, get_position_below, show_document_kind_menu
 from secretariat.features.grants.ui.expense_form import open_expense_form
@@ -96,7 +97,7 @@ class GrantsView(Page):
         FileDropOverlay(
             self.detail, lambda: self.row.title if self.row and self._can_write else "", self._on_files_dropped
         )
-        self.live = LiveQuery(self, context, lambda app: app.grants.overview(), self._show_overview)
+        self.live = LiveQuery(self, context, lambda app: app.service(GrantsService).overview(), self._show_overview)
         self.detail_query = LiveQuery(self, context)
 
     def _build_header(self) -> QWidget:
@@ -207,7 +208,7 @@ class GrantsView(Page):
         elif chosen is not None and chosen.id != self._selected_id:
             self._selected_id = chosen.id
             self.detail_query.set_query(
-                lambda app: app.grants.dossier(chosen.id), self._show, on_refused=self._clear_detail
+                lambda app: app.service(GrantsService).dossier(chosen.id), self._show, on_refused=self._clear_detail
             )
 
     def _clear_detail(self, _error: object = None) -> None:
@@ -324,7 +325,7 @@ class GrantsView(Page):
 
     def _run_on_grant(self, call: Callable[[Any, int], Any], on_done: Callable[[Any], object] | None = None) -> None:
         if (grant := self.row) is not None and self._can_write:
-            service = self.context.opened.grants
+            service = self.context.opened.service(GrantsService)
             act(self.context, lambda _progress: call(service, grant.id), on_done=on_done, owner=self)
 
     def _copy_last_year_expenses(self) -> None:

@@ -52,7 +52,7 @@ from secretariat.features.mail.service.outbox_service_base import (
 )
 from secretariat.features.members.rules import Channel
 
-_WITHDRAW_ACTION = "mailing.take_back"
+WITHDRAW_ACTION = "mailing.take_back"
 _INSERT_BATCH_SIZE = 250
 
 
@@ -66,11 +66,6 @@ class AlreadySentError(UserError):
 
 class EnqueueActions(OutboxBase):
     """Queue, pause and withdraw mailings."""
-
-    def register_counters(self, log: UndoLog) -> None:
-        """Register the undo handlers that withdraw a mailing as long as none of it was sent."""
-        log.register(_WITHDRAW_ACTION, self._withdraw)
-        log.add_guard(_guard_sent_messages)
 
     def enqueue(self, command: QueueMailing, progress: Progress | None = None) -> int:
         """Queue a mailing atomically and return its id. Raises ``NothingToSendError``.
@@ -95,7 +90,7 @@ class EnqueueActions(OutboxBase):
                     block = [pickle.load(spool) for _index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
                     _insert_messages(unit, mailing.id, block)
                 _withdraw_superseded(unit, mailing)
-                unit.set_undo_handler(_WITHDRAW_ACTION, id=mailing.id)
+                unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
                 return mailing.id
 
     def withdraw(self, mailing_id: int) -> str:
@@ -111,24 +106,9 @@ class EnqueueActions(OutboxBase):
         if entry_id is None:
             raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
         log = UndoLog(self._store)
-        self.register_counters(log)
+        log.register(WITHDRAW_ACTION, undo_mailing)
+        log.add_guard(guard_sent_messages)
         return log.undo(entry_id)
-
-    def _withdraw(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
-        mailing = unit.get(Mailing, int(values["id"]))
-        in_mailing = Message.mailing_id == mailing.id
-        is_unsent = Message.state.in_({MessageState.WAITING, MessageState.REFUSED, *MANUAL_SEND_STATES})
-        unit.session.execute(
-            update(Message)
-            .where(in_mailing, is_unsent, Message.attempts == 0)
-            .values(state=MessageState.WITHDRAWN, state_at=unit.now, version=Message.version + 1)
-        )
-        if unit.session.scalar(select(func.count()).where(in_mailing, Message.state != MessageState.WITHDRAWN)):
-            raise AlreadySentError(
-                N_("“{title}” has begun to leave: what was sent cannot be called back. “Suspend” keeps the rest here."),
-                title=mailing.title,
-            )
-        _restore_superseded(unit, mailing)
 
     def pause(self, mailing_id: int) -> None:
         """Pause a mailing (« Suspendre »); the e-mail in transmission is completed."""
@@ -172,6 +152,24 @@ class EnqueueActions(OutboxBase):
             mailing.is_paused = is_paused
 
 
+def undo_mailing(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo a mailing by withdrawing it, as long as none of it was sent."""
+    mailing = unit.get(Mailing, int(values["id"]))
+    in_mailing = Message.mailing_id == mailing.id
+    is_unsent = Message.state.in_({MessageState.WAITING, MessageState.REFUSED, *MANUAL_SEND_STATES})
+    unit.session.execute(
+        update(Message)
+        .where(in_mailing, is_unsent, Message.attempts == 0)
+        .values(state=MessageState.WITHDRAWN, state_at=unit.now, version=Message.version + 1)
+    )
+    if unit.session.scalar(select(func.count()).where(in_mailing, Message.state != MessageState.WITHDRAWN)):
+        raise AlreadySentError(
+            N_("“{title}” has begun to leave: what was sent cannot be called back. “Suspend” keeps the rest here."),
+            title=mailing.title,
+        )
+    _restore_superseded(unit, mailing)
+
+
 def _withdraw_superseded(unit: WriteUnit, mailing: Mailing) -> None:
     """Withdraw unsent earlier messages of the same kind, about the same record, to the same recipients."""
     if mailing.about_id is None:
@@ -207,7 +205,7 @@ def _in_earlier_mailings(mailing: Mailing) -> ColumnElement[bool]:
     return Message.mailing_id.in_(same) & (Message.mailing_id < mailing.id)
 
 
-def _guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
+def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
     """Reject a redo that would send mail, and an undo of a sent message or of its address."""
     message_changes = [change for change in images if change.table == Message.__tablename__]
     inserted = {change.first_id for change in message_changes if change.operation == "insert"}

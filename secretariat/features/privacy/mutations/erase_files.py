@@ -13,8 +13,7 @@ from secretariat.db.attachment_chunk_deduplication import (
     store_blob_pieces,
 )
 from secretariat.db.attachments import attachment
-from secretariat.features.accounting.models import AccountantExport
-from secretariat.features.bank.models import BankStatement
+from secretariat.features.accounting.models import AccountantExport, BankStatement
 from secretariat.features.dues.models import Invoice
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.privacy.mutations.anonymize_rows import RowAnonymizer

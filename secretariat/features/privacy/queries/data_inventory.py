@@ -10,9 +10,9 @@ from functools import partial
 
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Record
+from secretariat.features.accounting import models as bank
 from secretariat.features.accounting.models import AccountantExport, AccountNumber
 from secretariat.features.association import models as association
-from secretariat.features.bank import models as bank
 from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature, LobbyingApproach
 from secretariat.features.committees.models import Committee, Declaration, Mandate
 from secretariat.features.dues import models as dues

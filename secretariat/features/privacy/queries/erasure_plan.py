@@ -10,8 +10,7 @@ from sqlalchemy import select
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.db.model_base import Record
-from secretariat.features.accounting.models import AccountantExport
-from secretariat.features.bank.models import BankAccount, BankLine, BankStatement
+from secretariat.features.accounting.models import AccountantExport, BankAccount, BankLine, BankStatement
 from secretariat.features.dues.models import Due, Payment
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import IN_PROGRESS_STATES

@@ -16,8 +16,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.model_base import Base
-from secretariat.features.accounting.models import AccountantExport
-from secretariat.features.bank.models import BankStatement
+from secretariat.features.accounting.models import AccountantExport, BankStatement
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS

@@ -14,8 +14,10 @@ from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.money import EUR
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute, PaymentsRoute
-from secretariat.features.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
+from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.rules.match_proposal_types import build_category_share
+from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.bank.ui.split_editor import LineSplitCard
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
@@ -114,7 +116,10 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     )
     assert owing(app) == dues[7:]
     classed = [
-        (share.heading, share.label) for row in app.bank.matched_lines() for share in row.shares if share.heading
+        (share.heading, share.label)
+        for row in app.service(BankService).matched_lines()
+        for share in row.shares
+        if share.heading
     ]
     assert classed == [(BankCategory.EVENT, ""), (BankCategory.GRANT, ""), (BankCategory.OTHER, "Loyer")]
 
@@ -123,23 +128,26 @@ def test_a_doubled_key_or_click_decides_nothing_that_was_not_seen(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
     hands.press_twice("Return")
-    assert len(get_app(opened).bank.unmatched_lines()) == 5
+    assert len(get_app(opened).service(BankService).unmatched_lines()) == 5
     hands.wait(READ_MS)
     hands.double_click(view.line.match)
-    assert len(get_app(opened).bank.unmatched_lines()) == 4
+    assert len(get_app(opened).service(BankService).unmatched_lines()) == 4
     hands.wait(view._input_guard.interval())
     press(hands, "R")
     assert view.line.split_card is not None
     last = get_app(opened).history(limit=1)[0].id
     hands.double_click(view.line.split_card.save)
-    assert (len(get_app(opened).bank.unmatched_lines()), get_app(opened).history(limit=2)[1].id) == (3, last)
+    assert (len(get_app(opened).service(BankService).unmatched_lines()), get_app(opened).history(limit=2)[1].id) == (
+        3,
+        last,
+    )
 
 
 def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
     app = get_app(opened)
-    first, before = app.bank.unmatched_lines()[0], app.dues.debts()
+    first, before = app.service(BankService).unmatched_lines()[0], app.dues.debts()
     press(hands, "Space", "Return")
     assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
     press(hands, "Ctrl+Z")
@@ -150,10 +158,10 @@ def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
 def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
-    header, waiting = view.certain.table.horizontalHeader(), get_app(opened).bank.unmatched_lines()
+    header, waiting = view.certain.table.horizontalHeader(), get_app(opened).service(BankService).unmatched_lines()
     QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
     press(hands, "Return")
-    assert (len(view.certain.unticked), get_app(opened).bank.unmatched_lines()) == (3, waiting)
+    assert (len(view.certain.unticked), get_app(opened).service(BankService).unmatched_lines()) == (3, waiting)
     press(hands, "Ctrl+A")
     assert view.certain.accept.text() == "Accepter les 3"
 
@@ -167,9 +175,9 @@ def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again
     hands.type(other.number)
     press(hands, "Return")
     assert view.line.proposals[0].shares[0].party_id == other.party_id
-    assert len(app.bank.unmatched_lines()) == 5
+    assert len(app.service(BankService).unmatched_lines()) == 5
     press(hands, "Esc", "Esc", "I")
-    (ignored,) = (row for row in app.bank.matched_lines() if row.shares[0].kind is MatchKind.IGNORED)
+    (ignored,) = (row for row in app.service(BankService).matched_lines() if row.shares[0].kind is MatchKind.IGNORED)
     view.account_pane.table.select_id(ignored.id)
     hands.wait(READ_MS)
     hands.click(
@@ -177,7 +185,7 @@ def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again
             button for button in view.line.findChildren(type(view.line.match)) if button.text() == "Remettre à décider"
         )
     )
-    assert ignored.id in {row.id for row in app.bank.unmatched_lines()}
+    assert ignored.id in {row.id for row in app.service(BankService).unmatched_lines()}
 
 
 def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
@@ -188,11 +196,16 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
     press(hands, "Ctrl+Return")
     assert view.line.split_card is not None
     assert "à répartir" in view.line.split_card.problem.text.text()
-    assert (view.line.split_card.parts[0].amount.value(), len(get_app(opened).bank.unmatched_lines())) == (12, 5)
+    assert (
+        view.line.split_card.parts[0].amount.value(),
+        len(get_app(opened).service(BankService).unmatched_lines()),
+    ) == (12, 5)
 
 
 def test_a_share_that_is_typed_over_still_pays_its_place(opened: MainWindow, view: BankView) -> None:
-    row = next(unmatched for unmatched in get_app(opened).bank.unmatched_lines() if unmatched.line.amount > 0)
+    row = next(
+        unmatched for unmatched in get_app(opened).service(BankService).unmatched_lines() if unmatched.line.amount > 0
+    )
     share = build_category_share(row.line.amount, BankCategory.EVENT, "Atelier")._replace(registration_id=7)
     card = LineSplitCard(row, [share], (), EUR)
     card.setParent(view)
@@ -204,7 +217,7 @@ def test_who_accepts_what_a_colleague_just_did_is_told(
 ) -> None:
     app = get_app(opened)
     with other_workstation(app) as other:
-        accept_first_proposals(other, other.bank.unmatched_lines()[0])
+        accept_first_proposals(other, other.service(BankService).unmatched_lines()[0])
     view.certain.accept.click()
     hands.wait(READ_MS)
     assert "Basile Cordier" in notice(opened)
@@ -241,7 +254,7 @@ def test_what_a_file_does_not_tell_is_asked_and_its_balance_is_typed(
         hands.press("Return", "Return")
     hands.wait(READ_MS)
     assert get_app(opened).history(limit=2)[1].id == last
-    assert [account.balance for account in get_app(opened).bank.accounts()] == [112]
+    assert [account.balance for account in get_app(opened).service(BankService).accounts()] == [112]
     assert not view.account_pane.balance.isVisible()
 
 
@@ -268,7 +281,7 @@ def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
         hands.click(page.tabs._tabs[part])
         hands.wait(READ_MS)
     press(hands, "Return")
-    assert len(get_app(opened).bank.unmatched_lines()) == 5
+    assert len(get_app(opened).service(BankService).unmatched_lines()) == 5
 
 
 def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
@@ -278,7 +291,7 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     first_statement = (
         "Date;Libellé;Montant\n13/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n"
     )
-    app.bank.import_file(first_statement.encode(), file_name="avril.csv")
+    app.service(BankService).import_file(first_statement.encode(), file_name="avril.csv")
     (tmp_path / "autre.csv").write_text("Date;Texte;Somme\n17/04/2026;VIR SORBIER;50,00\n", encoding="utf-8")
     opened.go_to(BankLinesRoute(tmp_path / "autre.csv"))
     hands.wait(READ_MS)
@@ -287,13 +300,13 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     hands.wait(READ_MS)
     assert (view.import_panel.question.isVisible(), "autre nom" in view.import_panel.question.text()) == (True, True)
     press(hands, "Return")
-    assert len(app.bank.lines()) == 4
+    assert len(app.service(BankService).lines()) == 4
     assert "SORBIER" in view.account_pane.status_label.text()
     view.account_pane.files.click()
     view.account_pane.files_menu.actions()[0].trigger()
     view.account_pane.files_menu.close()
     hands.wait(READ_MS)
-    assert (len(app.bank.lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
+    assert (len(app.service(BankService).lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
     assert not view.line.category_buttons[BankCategory.GRANT].isVisible(), "money that was spent is no grant"
 
 
@@ -329,9 +342,9 @@ def test_enter_takes_no_guess_until_it_is_chosen(opened: MainWindow, hands: Simu
     hands.wait(READ_MS)
     assert_no_cut_text(shown(opened), allow_elided=True)
     press(hands, "Return")
-    assert len(app.bank.unmatched_lines()) == 1
+    assert len(app.service(BankService).unmatched_lines()) == 1
     press(hands, "1", "Return")
-    assert not app.bank.unmatched_lines()
+    assert not app.service(BankService).unmatched_lines()
 
 
 def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
@@ -343,9 +356,9 @@ def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
     opened.go_to(BankLinesRoute())
     hands.wait(READ_MS)
     press(hands, "Return", "Ctrl+I")
-    assert (len(app.bank.unmatched_lines()), asked) == (1, ["Importer un relevé"])
+    assert (len(app.service(BankService).unmatched_lines()), asked) == (1, ["Importer un relevé"])
     press(hands, "1", "Return")
-    assert not app.bank.unmatched_lines()
+    assert not app.service(BankService).unmatched_lines()
 
 
 def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: SimulatedUser) -> None:
@@ -361,7 +374,7 @@ def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: Si
 
 
 def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: SimulatedUser) -> None:
-    get_app(opened).import_sample_statement()
+    import_sample_statement(get_app(opened))
     opened.go_to(PaymentsRoute())
     hands.wait(READ_MS)
     page = opened.current_page()

@@ -10,9 +10,11 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.core.routes import BankLinesRoute
+from secretariat.features.bank.service import BankService
 from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.rules import GrantStatus
 from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.application_and_step_forms import build_new_name_check
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.grants.ui.view import GrantsView
@@ -110,7 +112,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     step(view, hands, 3)
     fill(opened, hands, amount="14400")
 
-    opened.context.opened.bank.import_file(
+    opened.context.opened.service(BankService).import_file(
         f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(), file_name="r.csv"
     )
     opened.go_to(BankLinesRoute())
@@ -185,13 +187,15 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
 ) -> None:
     id_ = next(
         grant.id
-        for grant in opened.context.opened.grants.overview().rows
+        for grant in opened.context.opened.service(GrantsService).overview().rows
         if not grant.is_over and not grant.step(grant.dossier_step).done_on
     )
     grants(opened, id_)
     dialog, archive = prepared(opened, hands, home / "d.zip")
     archive.close()
-    opened.context.opened.grants.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"}))
+    opened.context.opened.service(GrantsService).save_answers(
+        SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"})
+    )
     settle(opened)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
     hands.click(dialog.save_button)

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import date
-from typing import Any, NoReturn
 from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.attachments import load_attachment_content
-from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
@@ -27,11 +24,9 @@ from secretariat.features.meetings.minute_book.service.generate_official_documen
 )
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.features.meetings.minute_book.service.sign_and_seal import (
-    KEEP_SEAL,
     archive_signed_document,
     seal_document,
 )
-from secretariat.features.meetings.minute_book.service.undo_guard import SealUndoError, check_replay_allowed
 from secretariat.features.meetings.minutes import queries as minutes_queries
 from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_checks_for_facts
 from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
@@ -70,11 +65,6 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
     """Take minutes from draft to signed, approved and sealed."""
 
     entries = query_method(queries.load_seal_rows)
-
-    def register_counters(self, undo_log: UndoLog) -> None:
-        """Register the undo handlers that prevent undoing a seal or changing sealed data."""
-        undo_log.register(KEEP_SEAL, _reject_unsealing)
-        undo_log.add_guard(check_replay_allowed)
 
     def approval(self, meeting_id: int) -> ApprovalRow:
         """Return the signature, approval and sealing status of the minutes of a meeting."""
@@ -232,10 +222,3 @@ def _archive_legacy_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> N
     """Archive minutes signed by an earlier program version, which archived only when sealing."""
     if not queries.load_signed_records(unit.session, meeting.id):
         archive_signed_document(unit, meeting, _load_minutes(unit, meeting).signed_on or today, today)
-
-
-def _reject_unsealing(unit: WriteUnit, values: Mapping[str, Any]) -> NoReturn:
-    raise SealUndoError(
-        N_("No. {number} of the register stays: what is sealed is corrected by an erratum, never taken back."),
-        number=values["number"],
-    )

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import io
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, NoReturn
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
@@ -29,6 +30,7 @@ from secretariat.features.meetings.minute_book.rules.printed_fingerprints import
     format_fingerprint_footer,
     format_signed_name,
 )
+from secretariat.features.meetings.minute_book.service.undo_guard import SealUndoError
 from secretariat.features.meetings.minutes import queries as minutes_queries
 from secretariat.features.meetings.minutes.documents import build_full_minutes
 from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_annexes
@@ -143,3 +145,10 @@ def _build_base_content(
 
 def _build_quotes(*documents: Seal | SignedDocument | None) -> dict[str, str]:
     return {document.fingerprint: document.pdf_digest for document in documents if document is not None}
+
+
+def reject_unsealing(unit: WriteUnit, values: Mapping[str, Any]) -> NoReturn:
+    raise SealUndoError(
+        N_("No. {number} of the register stays: what is sealed is corrected by an erratum, never taken back."),
+        number=values["number"],
+    )

@@ -1,4 +1,4 @@
-"""List the ticket payments not yet seen on a bank line, for bank matching, which may not import events."""
+"""List the ticket payments not yet seen on a bank line."""
 
 from __future__ import annotations
 
