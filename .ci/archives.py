@@ -16,6 +16,7 @@ from pathlib import Path
 from secretariat.__main__ import main as secretariat
 from secretariat.application import Application
 from secretariat.db.store import Store
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.meetings.rules import MinutesState
 
@@ -43,8 +44,8 @@ def write_demo_documents(folder: Path) -> list[Path]:
     app = Application(Store.open(file))
     try:
         app.print_cards(folder / "cards.pdf")
-        app.print_convocations(app.next_assembly_reference(), folder / "convocations.pdf")
-        app.print_attendance_sheet(app.next_assembly_reference(), folder / "attendance-to-sign.pdf")
+        print_convocations(app, app.meetings.next_assembly_reference(), folder / "convocations.pdf")
+        app.print_attendance_sheet(app.meetings.next_assembly_reference(), folder / "attendance-to-sign.pdf")
         for meeting in app.meetings.meetings():
             numbers = [resolution.number for resolution in app.voting.resolutions(meeting.id) if resolution.figures]
             if numbers and app.minute_book.approval(meeting.id).next_step is MinutesState.SIGNED:

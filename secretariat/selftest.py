@@ -256,9 +256,11 @@ def _check_member_exports(state: dict[str, Any]) -> str:
 def _check_documents(state: dict[str, Any]) -> str:
     import pypdfium2
 
+    from secretariat.features.meetings.convocation_printing import print_convocations
+
     app, folder = state["app"], state["folder"]
     cards = app.print_cards(folder / "cartes.pdf")
-    letters = app.print_convocations(app.next_assembly_reference(), folder / "convocations.pdf")
+    letters = print_convocations(app, app.meetings.next_assembly_reference(), folder / "convocations.pdf")
     for name in ("cartes.pdf", "convocations.pdf"):
         with pypdfium2.PdfDocument(folder / name) as document:
             assert document[0].render(scale=0.5).width > 100, name

@@ -18,7 +18,7 @@ from secretariat.features.members.membership_card_content import build_card_issu
 def export_convocations(file: str, target: str) -> list[str]:
     """Export the convocations of the next assembly, and return our command that prints them."""
     with closing(open_association(file, Settings())) as app:
-        assembly = app.next_assembly_reference()
+        assembly = app.meetings.next_assembly_reference()
         draft = app.meetings.convocation_draft(app.meetings.find(assembly))
     series = ConvocationBuilder(draft, ConvocationOptions())
     letters = [series.build_letter(recipient) for recipient in draft.recipients if recipient.address_problem is None]

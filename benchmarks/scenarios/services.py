@@ -14,6 +14,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import list_backups
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CallDues
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.members.commands import SaveCollege
 
 
@@ -57,7 +58,7 @@ def time_bulk_jobs(file: str, source: str) -> dict[str, float]:
     gc.set_threshold(300_000)  # as secretariat.__main__ does for every command
     import_seconds, _members = time_import(source, str(Path(file).with_stem("imported")))
     app = open_association(file, Settings())
-    assembly = app.next_assembly_reference()
+    assembly = app.meetings.next_assembly_reference()
     draft = app.dues.campaign_draft()
     campaign = CallDues(
         year=draft.year,
@@ -71,7 +72,7 @@ def time_bulk_jobs(file: str, source: str) -> dict[str, float]:
     times = {
         "import": import_seconds,
         "roll": _time_call(app.meetings.detail_and_roll, app.meetings.find(assembly)),
-        "letters": _time_call(app.print_convocations, assembly, Path(file).with_suffix(".pdf")),
+        "letters": _time_call(print_convocations, app, assembly, Path(file).with_suffix(".pdf")),
         "dues": _time_call(app.dues.call_dues, campaign),
     }
     app.close_without_backup()

@@ -43,7 +43,7 @@ def time_first_visits(file: str) -> dict[str, float]:
 
 def _find_sitting(window: MainWindow) -> LiveMeetingRoute:
     app = window.context.app
-    return LiveMeetingRoute(app.meetings.find(app.next_assembly_reference()))
+    return LiveMeetingRoute(app.meetings.find(app.meetings.next_assembly_reference()))
 
 
 def time_keystrokes(file: str, query_count: int) -> dict[str, float]:

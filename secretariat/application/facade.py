@@ -39,7 +39,6 @@ if TYPE_CHECKING:
     from secretariat.features.mail.rows import DeliveryResult
     from secretariat.features.mail.sender import MailSender
     from secretariat.features.mail.service import OutboxService
-    from secretariat.features.meetings.convocation_printing import PrintedConvocations
     from secretariat.features.meetings.decisions.service import DecisionsService
     from secretariat.features.meetings.live_meeting.service import LiveMeetingService
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
@@ -88,25 +87,7 @@ class Application:
         dues="features.dues.lazy_dues_import_loader:load_listed_dues",
         are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
-    meetings: MeetingsService = lazy_service(
-        "features.meetings.service:MeetingsService",
-        proxies="features.meetings.proxies.queries:load_proxy_holders",
-        begin_agenda="features.meetings.planning.service:create_default_agenda",
-        mark="features.meetings.minute_book.queries:load_latest_citation",
-        load_attendees="features.meetings.live_meeting.queries:find_meeting_attendees",
-        elections="features.meetings.voting.queries.elections:load_announced_elections",
-        drop_votes="features.meetings.voting.service.resolution_setup:delete_votes",
-    )
     related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
-    proxies: ProxiesService = lazy_service(
-        "features.meetings.live_meeting.service.proxies:ProxiesService",
-        votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
-    )
-    live_meeting: LiveMeetingService = lazy_service(
-        "features.meetings.live_meeting.service:LiveMeetingService",
-        votes="features.meetings.voting.service.vote_times_undo_guard:load_voting_progress",
-        end_votes="features.meetings.planning.service.agenda_suggestions:apply_vote_results",
-    )
     outbox: OutboxService = lazy_service(
         "features.mail.service:OutboxService",
         on_queued="features.mail.mail_merge_and_queueing:on_mailing_queued",
@@ -230,6 +211,24 @@ class Application:
         from secretariat.features.committees.service import CommitteesService
 
         return self.service(CommitteesService)
+
+    @cached_property
+    def meetings(self) -> MeetingsService:
+        from secretariat.features.meetings.service import MeetingsService
+
+        return self.service(MeetingsService)
+
+    @cached_property
+    def proxies(self) -> ProxiesService:
+        from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
+
+        return self.service(ProxiesService)
+
+    @cached_property
+    def live_meeting(self) -> LiveMeetingService:
+        from secretariat.features.meetings.live_meeting.service import LiveMeetingService
+
+        return self.service(LiveMeetingService)
 
     @cached_property
     def planning(self) -> MeetingPlanningService:
@@ -384,23 +383,6 @@ class Application:
     anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
     check = lazy_import("application.integrity_checks:build_integrity_report")
     paid_ahead = lazy_import("features.dues.prepaid_members:load_prepaid_members")
-
-    def next_assembly_reference(self) -> str:
-        """Return the reference of the next general assembly to convene.
-
-        Raises ``NoAssemblyError`` if there is none.
-        """
-        from secretariat.features.meetings.convocation_printing import next_assembly_reference
-
-        return next_assembly_reference(self.meetings)
-
-    def print_convocations(
-        self, reference: str, target: Path, *, record: bool = False, progress: Progress | None = None
-    ) -> PrintedConvocations:
-        """Write the convocations of a meeting to a PDF; with ``record``, also queue them for posting."""
-        from secretariat.features.meetings.convocation_printing import print_convocations
-
-        return print_convocations(self, reference, target, record=record, progress=progress or Progress())
 
     def print_cards(
         self,

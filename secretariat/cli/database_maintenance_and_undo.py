@@ -85,10 +85,12 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
         return
     cards, letters = file.with_name("cartes.pdf"), file.with_name("convocations.pdf")
     if not (is_reused and cards.exists() and letters.exists()):
+        from secretariat.features.meetings.convocation_printing import print_convocations
+
         context.target = str(file)
         app = context.app
         app.print_cards(cards, progress=ConsoleProgress())
-        app.print_convocations(app.next_assembly_reference(), letters, progress=ConsoleProgress())
+        print_convocations(app, app.meetings.next_assembly_reference(), letters, progress=ConsoleProgress())
     echo(
         _(
             "There is no screen here: the membership cards ({cards}) and the convocations ({letters}) were written "

@@ -53,8 +53,9 @@ from secretariat.db.checksum import compute_checksum_in_worker
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands.scales_and_headcounts import RecordHeadcounts
 from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.members.models import Membership
 from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
@@ -342,7 +343,7 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 @reads(secretariat.formats.evoting_results_reader.stream_vote_file)
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
     held = prepare_evoting(app, clock)
-    context, times = app.voting.load_import_context(held.meeting), itertools.count()
+    context, times = app.service(EvotingService).load_import_context(held.meeting), itertools.count()
     valid, others = (
         (FILES / name).read_bytes(),
         (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json")),

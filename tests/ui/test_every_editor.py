@@ -111,6 +111,7 @@ from secretariat.features.events.commands.tickets_and_participant_import import 
     SetTicketTypes,
 )
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
@@ -141,7 +142,6 @@ from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetup
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation, open_opening_dialog
 from secretariat.features.meetings.ui.minutes.vote_dialogs import open_resolution_text_dialog
 from secretariat.features.meetings.voting.commands import (
-    ImportOnlineVotes,
     MarkVoted,
     RecordCounts,
     RecordNamedVotes,

@@ -22,6 +22,7 @@ from secretariat.features.events.commands import CreateEvent, RegisterParticipan
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
@@ -87,7 +88,7 @@ def card(app: Application, folder: Path, party_id: int, *, year: int = 2027, key
 def pouvoir(app: Application, folder: Path, reference: str, party_id: int) -> str:
     """Print the convocations and return the decoded barcode of a member's proxy form."""
     target = folder / "convocations.pdf"
-    app.print_convocations(reference, target)
+    print_convocations(app, reference, target)
     (row,) = app.cards.draft(party_ids=[party_id]).cards
     codes = [code for page in range(len(texts(target.read_bytes()))) for code in scanned(target, page)]
     (code,) = (code for code in codes if f"|{row.number}|" in code)

@@ -40,7 +40,7 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
     clock = FixedClock(SystemClock().now())
     app = open_association(shutil.copy(demonstration, tmp_path / "demo.secretariat"), Settings(), clock=clock)
-    meeting = app.meetings.find(app.next_assembly_reference())
+    meeting = app.meetings.find(app.meetings.next_assembly_reference())
     text = app.meetings.convocation_letters(meeting)
     readers = [recipient for recipient in text.addressees if recipient.exclusion_reason is None]
     keys = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]

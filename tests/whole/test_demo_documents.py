@@ -12,6 +12,7 @@ import zxingcpp
 from secretariat.application import Application
 from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.db.store import Store
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.rows import ConvocationDraft
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, fonts, render_grey_page, texts
 
@@ -41,13 +42,13 @@ def cards(app: Application, tmp_path_factory: pytest.TempPathFactory) -> bytes:
 
 @pytest.fixture(scope="module")
 def draft(app: Application) -> ConvocationDraft:
-    return app.meetings.convocation_draft(app.meetings.find(app.next_assembly_reference()))
+    return app.meetings.convocation_draft(app.meetings.find(app.meetings.next_assembly_reference()))
 
 
 @pytest.fixture(scope="module")
 def letters(app: Application, tmp_path_factory: pytest.TempPathFactory) -> bytes:
     target = tmp_path_factory.mktemp("papers") / "convocations.pdf"
-    printed = app.print_convocations(app.next_assembly_reference(), target)
+    printed = print_convocations(app, app.meetings.next_assembly_reference(), target)
     assert (printed.count, printed.left_out) == (184, ())
     return target.read_bytes()
 

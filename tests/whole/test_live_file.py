@@ -32,6 +32,7 @@ import secretariat.features.association.default_letter_texts
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.menu_actions
 import secretariat.features.dues.service.letters
+import secretariat.features.evoting.files
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service.dossier_files_and_answers
 import secretariat.features.grants.ui.attachments
@@ -41,7 +42,6 @@ import secretariat.features.mail.ui.shared.sent_message_dialog
 import secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.agenda_convocation_attachment_actions
-import secretariat.features.meetings.voting.voter_list_export
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.mobile_checkin.web_page
 import secretariat.features.privacy.service.answer_access_request
@@ -121,7 +121,7 @@ OPENERS = {
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.features.grants.service.dossier_files_and_answers: "a new file, made by replacing",
-    secretariat.features.meetings.voting.voter_list_export: "a new file of voters, put in its place when it is whole",
+    secretariat.features.evoting.files: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",

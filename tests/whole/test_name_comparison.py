@@ -12,7 +12,7 @@ import secretariat.core.text_normalization
 import secretariat.features.bank.cli.statements
 import secretariat.features.dues.cli.scales_and_headcounts
 import secretariat.features.events.rules.participant_import.table_parser
-import secretariat.features.meetings.voting.rules.evoting.voter_matching
+import secretariat.features.evoting.rules.voter_matching
 import secretariat.features.member_directory.cli.lists_and_filters
 import secretariat.features.member_directory.ui.import_column_mapping
 import secretariat.features.members.importing.apply_import
@@ -67,7 +67,7 @@ ALLOWED = {
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_directory.ui.import_column_mapping: 1,
     secretariat.features.members.importing.member_builder: 1,  # words that stand in the place of a name
-    secretariat.features.meetings.voting.rules.evoting.voter_matching: 1,  # an exact name, or the user is asked
+    secretariat.features.evoting.rules.voter_matching: 1,  # an exact name, or the user is asked
 }
 
 

@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("meetings",),
+    depends_on=("association", "meetings", "members"),
     is_optional=True,
     title=N_("Online voting"),
     summary=N_("Give the list of voters to a voting site, then import the results."),

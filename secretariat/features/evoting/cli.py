@@ -10,6 +10,7 @@ from secretariat.cli.command_context import CommandContext, add_command, check_o
 from secretariat.cli.console import echo, echo_error, echo_saved
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.features.evoting.service import EvotingService
 
 _TOOLS = ("belenios", "balotilo", "limesurvey", "form", "table")
 
@@ -48,20 +49,22 @@ def _prepare_meeting(context: CommandContext, arguments: Any) -> int:
 
 def write_voters(context: CommandContext, arguments: Any) -> None:
     """Export a meeting's voters in the format of an online voting tool."""
-    from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
+    from secretariat.features.evoting.rules.voter_list_export import VotingTool
 
     target = check_output_path(arguments.target)
-    context.app.voting.write_voters(context.app.meetings.find(arguments.reference), VotingTool(arguments.tool), target)
+    context.app.service(EvotingService).write_voters(
+        context.app.meetings.find(arguments.reference), VotingTool(arguments.tool), target
+    )
     echo_saved(target, as_json=False)
 
 
 def show_questions(context: CommandContext, arguments: Any) -> None:
     """Print a meeting's open questions, to be pasted into an online voting tool."""
-    from secretariat.features.meetings.voting.rules.evoting.voter_list_export import format_poll_questions
+    from secretariat.features.evoting.rules.voter_list_export import format_poll_questions
 
     echo(
         format_poll_questions(
-            context.app.voting.load_import_context(_prepare_meeting(context, arguments)).open_polls
+            context.app.service(EvotingService).load_import_context(_prepare_meeting(context, arguments)).open_polls
         ).rstrip()
     )
 
@@ -73,16 +76,16 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
     """
     from dataclasses import replace
 
-    from secretariat.features.meetings.voting.commands import ImportOnlineVotes
+    from secretariat.features.evoting.commands import ImportOnlineVotes
+    from secretariat.features.evoting.rules.ballot_parsing_and_validity import BallotStatus, format_ballot_status
+    from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
     from secretariat.features.meetings.voting.rules.enums import VoteChannel
-    from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
-    from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
-    from secretariat.features.meetings.voting.rules.evoting.summary_text import format_ballot_status, format_turnout
+    from secretariat.features.meetings.voting.text.imported_ballots import format_turnout
     from secretariat.formats.sandboxed_readers import open_votes
 
     files = tuple(open_votes(Path(name)) for name in arguments.files)
     meeting_id = _prepare_meeting(context, arguments)
-    voting_context = context.app.voting.load_import_context(meeting_id)
+    voting_context = context.app.service(EvotingService).load_import_context(meeting_id)
     counted_as = VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC
     answers = VoteImportOptions(counted_as=counted_as, replaces=arguments.replace, is_confirmed=arguments.confirm)
     analysis = preview_vote_import(voting_context, files, answers)
@@ -100,7 +103,9 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
                 _("Line {line}, {voter}", line=line.id, voter=line.who or "—") + f" · {format_ballot_status(line)}"
             )
     if not arguments.dry_run:
-        context.app.voting.import_online_votes(ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers))
+        context.app.service(EvotingService).import_online_votes(
+            ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers)
+        )
     elif analysis.obstacle is not None:
         raise UserError(analysis.obstacle[0], **analysis.obstacle[1])
     echo(

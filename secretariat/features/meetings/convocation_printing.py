@@ -6,11 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from secretariat.core.errors import NotFoundError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.service import MeetingsService
 from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:
@@ -25,28 +22,14 @@ class PrintedConvocations:
     left_out: tuple[tuple[str, str], ...]
 
 
-class NoAssemblyError(NotFoundError):
-    """Raised when no general assembly is left to convene."""
-
-
-def next_assembly_reference(meetings: MeetingsService) -> str:
-    """Return the reference of the next general assembly that is not convened yet.
-
-    Raises ``NoAssemblyError`` if there is none.
-    """
-    for row in meetings.meetings():
-        if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
-            return row.reference
-    raise NoAssemblyError(N_("No assembly is left to convene: create one first."))
-
-
 def print_convocations(
-    app: Application, reference: str, target: Path, *, record: bool, progress: Progress
+    app: Application, reference: str, target: Path, *, record: bool = False, progress: Progress | None = None
 ) -> PrintedConvocations:
     """Write one PDF with the convocations of all members who have a usable address.
 
     With ``record``, includes only the members not convened yet, and records their letters in the outbox.
     """
+    progress = progress or Progress()
     letters = app.meetings.convocation_letters(app.meetings.find(reference), with_candidates=False)
     recipients = [
         recipient

@@ -71,7 +71,7 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     from secretariat.features.meetings.minute_book.service.undo_guard import check_replay_allowed
-    from secretariat.features.meetings.voting.service.vote_times_undo_guard import check_replay_preserves_votes
+    from secretariat.features.meetings.voting.vote_times import check_replay_preserves_votes
 
     check_replay_allowed(unit, changes)
     check_replay_preserves_votes(unit, changes)

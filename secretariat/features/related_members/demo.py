@@ -10,7 +10,7 @@ from secretariat.features.members.commands import EditMember
 
 def link_demo_subsidiaries(services: Any, profile: DemoProfile, board_party_ids: set[int]) -> None:
     """Make two member companies subsidiaries of a third. None of the three sits on the board."""
-    meeting_id = services.meetings.find(services.next_assembly_reference())
+    meeting_id = services.meetings.find(services.meetings.next_assembly_reference())
     roll = services.meetings.roll(meeting_id).entries
     voters = [entry.party_id for entry in roll if entry.may_vote and entry.college == "Entreprises"]
     parent_id, *subsidiary_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids][-9::3]

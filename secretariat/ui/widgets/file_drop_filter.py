@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 
 class FileDropFilter(QObject):
-    """Pass files with these extensions that are dropped on a widget to ``on_drop``, while ``is_wanted`` returns true."""
+    """Pass files with these extensions, dropped on a widget to ``on_drop``, while ``is_wanted`` returns true."""
 
     def __init__(
         self,

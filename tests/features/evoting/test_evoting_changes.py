@@ -11,18 +11,15 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.change_feed import Changes
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker
+from secretariat.features.evoting.rules.voter_list_export import VotingTool, build_invited_voters, format_voter_list
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import CorrectRoll
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure, VotingMethod
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportBlocker
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import (
-    VotingTool,
-    build_invited_voters,
-    format_voter_list,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
@@ -55,7 +52,7 @@ def add_item(held: EvotingSample, title: str, ballot: Ballot) -> SaveAgendaItem:
 
 
 def secrets(held: EvotingSample) -> list[bool]:
-    return [poll.is_secret for poll in held.app.voting.load_import_context(held.meeting).polls]
+    return [poll.is_secret for poll in held.app.service(EvotingService).load_import_context(held.meeting).polls]
 
 
 def test_a_vote_whose_file_was_taken_openly_never_becomes_secret(held: EvotingSample) -> None:
@@ -89,8 +86,8 @@ def test_the_votes_of_an_item_become_secret_with_it_unless_their_choices_are_kno
 def test_a_file_is_not_attached_when_a_secret_item_has_no_vote_yet(held: EvotingSample) -> None:
     add_item(held, "Élection du conseil", Ballot.SECRET)
     held.import_votes(build_vote_file(f"{FIRST};Élection du conseil", "1;Pour;Personne"), meanings={"column|2": ""})
-    assert b"Personne" not in held.app.voting.load_imported_file(
-        held.app.voting.load_import_context(held.meeting).imports[0].id
+    assert b"Personne" not in held.app.service(EvotingService).load_imported_file(
+        held.app.service(EvotingService).load_import_context(held.meeting).imports[0].id
     )
 
 
@@ -212,6 +209,6 @@ def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(hel
 
 @pytest.mark.parametrize("tool", [VotingTool.BALOTILO, VotingTool.LIMESURVEY, VotingTool.TABLE])
 def test_no_name_leaves_as_a_formula(held: EvotingSample, tool: VotingTool) -> None:
-    row = build_invited_voters(held.app.voting.load_import_context(held.meeting))[0]
+    row = build_invited_voters(held.app.service(EvotingService).load_import_context(held.meeting))[0]
     text = format_voter_list(tool, [replace(row, name="=1|a", contact=replace(row.contact, first_name="=1|a"))])
     assert text.count("=1|a") == text.count("'=1|a") > 0

@@ -12,19 +12,20 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteProcedure, VotingMethod
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import SET_ASIDE, BallotStatus
-from secretariat.features.meetings.voting.rules.evoting.column_detection import VoteColumnRole
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportPreview
-from secretariat.features.meetings.voting.rules.evoting.timestamp_parsing import parse_vote_timestamps
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import SET_ASIDE, BallotStatus
+from secretariat.features.evoting.rules.column_detection import VoteColumnRole
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
+from secretariat.features.evoting.rules.timestamp_parsing import parse_vote_timestamps
+from secretariat.features.evoting.rules.voter_list_export import (
     VotingTool,
     build_invited_voters,
     format_poll_questions,
     format_voter_list,
 )
+from secretariat.features.evoting.service import EvotingService
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteProcedure, VotingMethod
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.formats.sandboxed_readers import open_votes
 from secretariat.formats.table_types import UnreadableFileError
@@ -96,7 +97,11 @@ def test_each_file_enters_by_one_choice_at_most(
     people = {line.id: held.members[5] if choice == "who" else SET_ASIDE for line in unknown}
     assert choice != "who" or first.unresolved_lines[0].likely_party_id == held.members[5]
     assert counts(held.import_votes(*files, meanings=proposed(first), people=people)) == totals
-    kept = [poll.counted for poll in held.app.voting.load_import_context(held.meeting).polls if poll.counted]
+    kept = [
+        poll.counted
+        for poll in held.app.service(EvotingService).load_import_context(held.meeting).polls
+        if poll.counted
+    ]
     assert [(one.tally.for_count, one.tally.against_count, one.tally.abstention_count) for (one,) in kept] == totals
 
 
@@ -269,7 +274,9 @@ def test_a_list_of_members_passes_for_those_who_voted_on_the_users_word_only(hel
 def test_the_list_that_was_given_to_a_tool_does_not_come_back_as_those_who_voted(
     held: EvotingSample, tool: VotingTool
 ) -> None:
-    given = format_voter_list(tool, build_invited_voters(held.app.voting.load_import_context(held.meeting)))
+    given = format_voter_list(
+        tool, build_invited_voters(held.app.service(EvotingService).load_import_context(held.meeting))
+    )
     assert held.examine(parse_vote_file(given.encode())).blocker is not None
 
 
@@ -341,7 +348,7 @@ def test_the_grades_of_belenios_are_counted_as_it_does(held: EvotingSample) -> N
 
 def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: EvotingSample) -> None:
     held.give_proxy(7, 3)
-    rows = build_invited_voters(held.app.voting.load_import_context(held.meeting))
+    rows = build_invited_voters(held.app.service(EvotingService).load_import_context(held.meeting))
     lines = format_voter_list(VotingTool.BELENIOS, rows).splitlines()
     assert len(lines) == 7
     assert lines[:2] == ["ines.dortignac@exemple.example,0003,2", "lucie.vannier@exemple.example,0001,1"]

@@ -11,6 +11,10 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.model_base import Base
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import BallotStatus
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions
+from secretariat.features.evoting.rules.voter_list_export import VotingTool
+from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
 from secretariat.features.meetings.models import RollLine
 from secretariat.features.meetings.rules import MeetingState
@@ -24,13 +28,9 @@ from secretariat.features.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportOptions
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
-from secretariat.features.meetings.voting.service.evoting_import import VoteFileRejectedError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.formats.table_reader import read_table
 from tests.helpers.meetings import vote_all_for
@@ -91,12 +91,17 @@ def test_a_secret_column_that_is_not_read_is_not_attached_either(app: Applicatio
     held = prepare_evoting(app, clock)
     file = build_vote_file(BOTH, "1;Abstention;Pour")
     held.import_votes(file, meanings={"column|1": ""})
-    assert app.voting.load_imported_file(app.voting.load_import_context(held.meeting).imports[0].id) == file.content
+    assert (
+        app.service(EvotingService).load_imported_file(
+            app.service(EvotingService).load_import_context(held.meeting).imports[0].id
+        )
+        == file.content
+    )
     app.undo()
     app.voting.set_method(held.first, VoteProcedure.SECRET)
     held.import_votes(file, meanings={"column|1": ""})
-    assert b"Abstention" not in app.voting.load_imported_file(
-        app.voting.load_import_context(held.meeting).imports[0].id
+    assert b"Abstention" not in app.service(EvotingService).load_imported_file(
+        app.service(EvotingService).load_import_context(held.meeting).imports[0].id
     )
 
 
@@ -108,12 +113,15 @@ def test_totals_are_those_of_the_voters_and_may_follow_their_list(app: Applicati
     with pytest.raises(VoteFileRejectedError, match="qui a voté"):
         held.import_votes(load_sample_votes("ag-vote-resultats.csv"))
     assert dump_tables(app.store) == before
-    assert (held.import_votes(voters).voter_count, app.voting.load_import_context(held.meeting).polls[0].counted) == (
+    assert (
+        held.import_votes(voters).voter_count,
+        app.service(EvotingService).load_import_context(held.meeting).polls[0].counted,
+    ) == (
         5,
         (),
     )
     reading = assert_undoable(app, lambda: held.import_votes(load_sample_votes("ag-vote-resultats.csv")))
-    context = app.voting.load_import_context(held.meeting)
+    context = app.service(EvotingService).load_import_context(held.meeting)
     assert (counts(reading), len(context.imports), len(context.polls[0].cast)) == ([(3, 1, 1), (2, 3, 0)], 1, 5)
 
 
@@ -149,7 +157,7 @@ def test_a_file_is_not_taken_twice_but_may_be_replaced(app: Application, clock: 
     with pytest.raises(VoteFileRejectedError):
         held.import_votes(build_vote_file(BOTH, "1;Pour;Pour"))
     assert_undoable(app, lambda: held.import_votes(build_vote_file(FIRST, "1;Contre"), replaces=True))
-    polls = app.voting.load_import_context(held.meeting).polls
+    polls = app.service(EvotingService).load_import_context(held.meeting).polls
     assert [poll.counted[0].tally for poll in polls] == [VoteTally(against_count=1), VoteTally(for_count=2)]
     assert [len(poll.cast) for poll in polls] == [1, 2]
 
@@ -293,13 +301,13 @@ def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: Fixe
     app.voting.set_question(
         held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Un", "Deux")), starts_again=True
     )
-    assert app.voting.load_import_context(held.meeting).imports == ()
+    assert app.service(EvotingService).load_import_context(held.meeting).imports == ()
 
 
 @pytest.mark.parametrize("tool", list(VotingTool))
 def test_each_tool_has_its_voters_file(app: Application, clock: FixedClock, tmp_path: Path, tool: VotingTool) -> None:
     held, target = prepare_evoting(app, clock), tmp_path / "voters.csv"
-    assert app.voting.write_voters(held.meeting, tool, target) == target.read_bytes().count(b"@") == 8
+    assert app.service(EvotingService).write_voters(held.meeting, tool, target) == target.read_bytes().count(b"@") == 8
 
 
 def test_an_election_that_waits_for_its_file_is_missing_then_told_as_counted_later(

@@ -20,6 +20,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.queries import find_last_seal
 from secretariat.features.meetings.minute_book.rules import SealKind, compute_chain_fingerprint, to_canonical_json
@@ -51,7 +52,7 @@ def that_leave(app: Application, meeting: int, following: int, folder: Path) -> 
     """Write an extract, printed convocations and an e-mail draft; return their paths."""
     folder.mkdir()
     app.minute_book.print_extract(meeting, (1,), folder / "extrait.pdf")
-    app.print_convocations(app.meetings.detail(following).reference, folder / "convocations.pdf")
+    print_convocations(app, app.meetings.detail(following).reference, folder / "convocations.pdf")
     mailing = send_minutes(app, app.meetings.convocation_letters(following), count=1)
     return [folder / "extrait.pdf", folder / "convocations.pdf", *app.write_drafts(mailing, folder)]
 

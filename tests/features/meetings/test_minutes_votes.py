@@ -8,11 +8,13 @@ from datetime import date, datetime, timedelta
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.voting.commands import ImportOnlineVotes, RecordNamedVotes, SaveResolution
+from secretariat.features.meetings.voting.commands import RecordNamedVotes, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for
@@ -36,7 +38,7 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     resolution = add_resolution(app, sample.meeting_id)
     file = build_vote_file("Nom;Choix", "Abeille Data;Pour")
-    app.voting.import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+    app.service(EvotingService).import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     app.voting.open_vote(resolution)
     vote_all_for(app, resolution)
@@ -55,7 +57,7 @@ def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Applicatio
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     add_resolution(app, sample.meeting_id)
     file = build_vote_file("Nom;Choix", "Abeille Data;Pour", "Tramontane;Pour")
-    app.voting.import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+    app.service(EvotingService).import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     text = written(app, sample.meeting_id)
     assert "un qui a seulement voté avant la séance" in text

@@ -9,20 +9,17 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview, preview_vote_import
+from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models import RollLine
-from secretariat.features.meetings.voting.commands import ImportOnlineVotes, RecordCounts
+from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.college_weighting import CollegeWeightsError
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    VoteImportOptions,
-    VoteImportPreview,
-    preview_vote_import,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import CollegeSnapshot, GroupTally
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
-from secretariat.features.meetings.voting.service.evoting_import import VoteFileRejectedError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.features.members.models import College, Membership
 from tests.helpers.meetings import vote_all_for
@@ -113,7 +110,9 @@ def taking(app: Application, resolution: int, *numbers: str, **totals: VoteTally
 
 
 def examined(app: Application, command: ImportOnlineVotes) -> VoteImportPreview:
-    return preview_vote_import(app.voting.load_import_context(command.meeting_id), command.files, command.answers)
+    return preview_vote_import(
+        app.service(EvotingService).load_import_context(command.meeting_id), command.files, command.answers
+    )
 
 
 def test_a_secret_result_file_says_how_many_votes_each_college_brings(app: Application, clock: FixedClock) -> None:
@@ -121,7 +120,7 @@ def test_a_secret_result_file_says_how_many_votes_each_college_brings(app: Appli
     totals = {"Entreprises": VoteTally(for_count=1), "Écoles": VoteTally(for_count=1, blank_count=1)}
     command = taking(app, resolution, *(numbers[name] for name in ("Tramontane", "Perdue", "Doyenne")), **totals)
     assert examined(app, command).boxes_to_record[0].votes == {"Entreprises": 1, "Écoles": 2}
-    assert_undoable(app, lambda: app.voting.import_online_votes(command))
+    assert_undoable(app, lambda: app.service(EvotingService).import_online_votes(command))
     detail = app.voting.vote_detail(resolution)
     assert {row.college: row.tally for row in detail.counts} == totals
     count(app, resolution, Entreprises=VoteTally(against_count=1))
@@ -143,7 +142,9 @@ def test_the_totals_of_a_college_are_the_votes_of_its_voters(app: Application, c
     ):
         before = dump_tables(app.store)
         with pytest.raises(VoteFileRejectedError, match=college):
-            app.voting.import_online_votes(taking(app, resolution, numbers["Tramontane"], numbers["Perdue"], **totals))
+            app.service(EvotingService).import_online_votes(
+                taking(app, resolution, numbers["Tramontane"], numbers["Perdue"], **totals)
+            )
         assert dump_tables(app.store) == before
 
 

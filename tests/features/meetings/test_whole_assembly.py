@@ -13,6 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting, SaveMinutes
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.live_meeting.commands import (
     MeetingCheckIn,
     MeetingCheckOut,
@@ -194,7 +195,7 @@ def play(app: Application, clock: FixedClock, network: AssemblySample, folder: P
     meeting, resolutions, election, candidates = prepare(app, network)
     assert len(resolutions) == 10
     reference = app.meetings.detail(meeting).reference
-    printed = app.print_convocations(reference, folder / "convocations.pdf", record=True)
+    printed = print_convocations(app, reference, folder / "convocations.pdf", record=True)
     assert printed.count == len(network.members)
     assert mark_convocations_sent(app, meeting) == printed.count
     clock.instant = datetime(2027, 6, 10, 10, tzinfo=ZoneInfo("Europe/Paris"))

@@ -60,7 +60,7 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
     """Two to four of any state, with any choices, separated in any order that is allowed; under a lock, beside sealed
     minutes and a frozen roll."""
     app, random = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat"))), Random(38)
-    app.meetings.freeze_roll(app.meetings.find(app.next_assembly_reference()))
+    app.meetings.freeze_roll(app.meetings.find(app.meetings.next_assembly_reference()))
     app.accounting.lock(until := app.today - timedelta(days=90))
     span = AccountingPeriod(date(2020, 1, 1), until)
     before, figures = dump_tables(app.store), app.accounting.accounts(span).figures

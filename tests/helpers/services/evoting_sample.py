@@ -12,15 +12,13 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview, preview_vote_import
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.voting.commands import ImportOnlineVotes, SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    VoteImportOptions,
-    VoteImportPreview,
-    preview_vote_import,
-)
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.members.models import Category
 from secretariat.features.members.queries import load_contacts
 from secretariat.formats import evoting_results_reader as reader
@@ -67,12 +65,12 @@ class EvotingSample:
 
     def examine(self, *files: VoteFile, **answers: Any) -> VoteImportPreview:
         return preview_vote_import(
-            self.app.voting.load_import_context(self.meeting), files, VoteImportOptions(**answers)
+            self.app.service(EvotingService).load_import_context(self.meeting), files, VoteImportOptions(**answers)
         )
 
     def import_votes(self, *files: VoteFile, **answers: Any) -> VoteImportPreview:
         command = ImportOnlineVotes(meeting_id=self.meeting, files=files, answers=VoteImportOptions(**answers))
-        return self.app.voting.import_online_votes(command)
+        return self.app.service(EvotingService).import_online_votes(command)
 
     def give_proxy(self, giver: int, holder: int) -> None:
         """Record a proxy between two members, given by member number."""

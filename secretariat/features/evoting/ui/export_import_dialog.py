@@ -17,23 +17,18 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import LiveMeetingRoute
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
+from secretariat.features.evoting.rules.import_preview import CHANNEL_NOT_ALLOWED_MESSAGES, may_store_original_file
+from secretariat.features.evoting.rules.voter_list_export import VotingTool
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui import vote_import_text as evoting_text
 from secretariat.features.evoting.ui.import_banner import format_earlier_import
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
 from secretariat.features.evoting.ui.voter_export_view import VoterExportView
 from secretariat.features.meetings.text import format_vote_count
-from secretariat.features.meetings.voting.commands import ImportOnlineVotes
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
-    VOTE_OVER_REASON,
-    VoteImportContext,
-    VoteImportSummary,
-)
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    CHANNEL_NOT_ALLOWED_MESSAGES,
-    may_store_original_file,
-)
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
+from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.formats.sandboxed_readers import open_votes
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui import theme
@@ -145,7 +140,9 @@ class EvotingDialog(ModalDialog):
                 self._app.voting.create_resolutions_from_agenda(self._meeting_id)
 
     def _request_import_context(self) -> None:
-        self._live.set_query(lambda app: app.voting.load_import_context(self._meeting_id), self._show_import_context)
+        self._live.set_query(
+            lambda app: app.service(EvotingService).load_import_context(self._meeting_id), self._show_import_context
+        )
 
     # Display
 
@@ -301,7 +298,7 @@ class EvotingDialog(ModalDialog):
             write_file(
                 self._context,
                 target,
-                lambda _p: self._app.voting.write_voters(self._meeting_id, tool, target),
+                lambda _p: self._app.service(EvotingService).write_voters(self._meeting_id, tool, target),
                 title=_("Save the file"),
                 format_message=lambda _count: self._show_saved_message(target),
                 owner=self,
@@ -311,7 +308,7 @@ class EvotingDialog(ModalDialog):
         def work(_progress: Progress) -> None:
             assert target is not None
             with write_atomically(target) as partial_file:
-                partial_file.write_bytes(self._app.voting.load_imported_file(summary.id))
+                partial_file.write_bytes(self._app.service(EvotingService).load_imported_file(summary.id))
 
         if target := self._context.ask_save(self, _("Save the file"), summary.file_name):
             write_file(
@@ -345,7 +342,7 @@ class EvotingDialog(ModalDialog):
             self._is_recording = True
             act(
                 self._context,
-                lambda _p: self._app.voting.import_online_votes(command),
+                lambda _p: self._app.service(EvotingService).import_online_votes(command),
                 on_done=lambda _reading: self.accept(),
                 on_refused=self._show_error,
                 owner=self,

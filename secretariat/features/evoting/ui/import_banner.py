@@ -8,14 +8,11 @@ from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.ui.vote_import_text import format_poll_names
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import translate_reason
-from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportContext, VoteImportSummary
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    VoteImportBlocker,
-    VoteImportOptions,
-    VoteImportPreview,
-)
+from secretariat.features.meetings.ui.shared.vote_text import translate_reason
+from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 

@@ -9,17 +9,17 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportPreview
 from secretariat.features.meetings.text import format_vote_count
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin, format_tally
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
-from secretariat.features.meetings.voting.rules.evoting.ballot_tallies_per_poll import BallotBox
-from secretariat.features.meetings.voting.rules.evoting.import_context import Poll, VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportPreview
-from secretariat.features.meetings.voting.rules.evoting.summary_text import format_turnout, format_vote_import_summary
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.majority_judgment import rank_by_majority_judgment
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision
+from secretariat.features.meetings.voting.text.imported_ballots import format_turnout, format_vote_import_summary
 from secretariat.features.meetings.voting.text.multi_option_vote_results import (
     format_majority_grade,
     format_outcome_title,
@@ -125,7 +125,7 @@ def _build_resolution_result(box: BallotBox, outcome: VoteDecision, *, of_beleni
             order = ", ".join(rank_by_majority_judgment(ranking.profiles, takes_higher=True))
             texts.append(_("Ranking of Belenios, which takes the higher of two middle voters: {order}.", order=order))
         return [label(text, "small" if index else "medium", wrap=True) for index, text in enumerate(texts)]
-    counts = live_meeting_text.format_tally(tally)
+    counts = format_tally(tally)
     parts = [
         BarPart(value=tally.for_count, token="ok_fill"),
         BarPart(value=tally.against_count, token="bad_fill"),
@@ -177,8 +177,8 @@ class EvotingQuorumCard(CardPanel):
         )
         if has_quorum and not statutes.quorum_counts_advance:
             message += " " + _("Your statutes do not count these votes for the quorum.")
-        self.text.setText(message if has_quorum else live_meeting_text.format_quorum_margin(quorum))
-        parts = live_meeting_text.build_quorum_segments(
+        self.text.setText(message if has_quorum else format_quorum_margin(quorum))
+        parts = build_quorum_segments(
             quorum, with_remote=statutes.quorum_counts_remote, with_proxies=statutes.quorum_counts_represented
         )
         self.bar.set_parts(parts, total=max(quorum.base, 1), mark=quorum.threshold, sentence=message)

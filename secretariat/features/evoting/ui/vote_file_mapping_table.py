@@ -11,20 +11,20 @@ from PySide6.QtGui import QFontMetrics, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QLabel, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.evoting.ui import vote_import_text as evoting_text
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
 )
-from secretariat.features.meetings.voting.rules.evoting.column_detection import (
+from secretariat.features.evoting.rules.column_detection import (
     COLUMN_ROLE_VALUES,
     VoteColumnRole,
     build_column_options,
     get_column_title,
 )
-from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportPreview
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportPreview
+from secretariat.features.evoting.ui import vote_import_text as evoting_text
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import divider_line, label

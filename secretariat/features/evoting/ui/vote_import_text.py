@@ -8,16 +8,17 @@ from itertools import takewhile
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_day_month, format_time
-from secretariat.features.meetings.text import format_vote_count
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import translate_reason
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
+    format_ballot_status,
 )
-from secretariat.features.meetings.voting.rules.evoting.import_context import AGAINST, FOR, Poll, VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportPreview
-from secretariat.features.meetings.voting.rules.evoting.summary_text import format_ballot_status
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
+from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.ui.shared.vote_text import translate_reason
+from secretariat.features.meetings.voting.rules.imported_ballots import AGAINST, FOR
 from secretariat.formats.table_types import VoteFile
 
 FILTERS = {

@@ -10,6 +10,24 @@ from functools import partial
 from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+    SET_ASIDE,
+    UNRESOLVED_BALLOT_STATUSES,
+    BallotLine,
+    BallotStatus,
+    find_same_voter_line_ids,
+)
+from secretariat.features.evoting.rules.column_detection import build_column_key
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import (
+    VoteImportBlocker,
+    VoteImportOptions,
+    VoteImportPreview,
+    build_tie_key,
+    classify_vote_file,
+    is_result_mapping_key,
+    preview_vote_import,
+)
 from secretariat.features.evoting.ui import vote_import_text as evoting_text
 from secretariat.features.evoting.ui.import_banner import VoteImportBanner
 from secretariat.features.evoting.ui.import_preview_cards import EvotingQuorumCard, MinutesCard, ResultCard
@@ -20,24 +38,6 @@ from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPro
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
-    SET_ASIDE,
-    UNRESOLVED_BALLOT_STATUSES,
-    BallotLine,
-    BallotStatus,
-    find_same_voter_line_ids,
-)
-from secretariat.features.meetings.voting.rules.evoting.column_detection import build_column_key
-from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    VoteImportBlocker,
-    VoteImportOptions,
-    VoteImportPreview,
-    build_tie_key,
-    classify_vote_file,
-    is_result_mapping_key,
-    preview_vote_import,
-)
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui.widgets.basic_controls import (
     IconTile,

@@ -9,9 +9,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.features.evoting.rules.poll_and_answer_matching import MappingPrompt
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
-from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import MappingPrompt
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

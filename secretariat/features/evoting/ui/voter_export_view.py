@@ -12,10 +12,8 @@ from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSiz
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time
-from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
-from secretariat.features.meetings.text import format_vote_count
-from secretariat.features.meetings.voting.rules.evoting.import_context import VOTE_OVER_REASON, VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import (
+from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
+from secretariat.features.evoting.rules.voter_list_export import (
     InvitedVoter,
     VoterStatus,
     VotingTool,
@@ -25,6 +23,8 @@ from secretariat.features.meetings.voting.rules.evoting.voter_list_export import
     format_voter_list,
     get_voter_login,
 )
+from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
+from secretariat.features.meetings.text import format_vote_count
 from secretariat.ui.icons import set_icon
 from secretariat.ui.widgets.basic_controls import Pill, ThemedIcon, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel

@@ -38,7 +38,7 @@ def add_commands(commands: Any) -> None:
     calendar.add_argument("reference", metavar="REF")
     calendar.add_argument("target", metavar="TARGET.ics")
 
-    convocations = add_command(commands, "convocations", print_convocations, _("print the convocations of a meeting"))
+    convocations = add_command(commands, "convocations", write_convocations, _("print the convocations of a meeting"))
     convocations.add_argument("--preview", action="store_true", help=_("print without recording them as issued"))
     attendance_parser = add_command(
         commands, "attendance-sheet", print_attendance_sheet, _("print the attendance sheet of a meeting")
@@ -139,11 +139,13 @@ def show_meeting(context: CommandContext, arguments: Any) -> None:
             echo(f"  {entry.number}  {entry.name}: {reasons}")
 
 
-def print_convocations(context: CommandContext, arguments: Any) -> None:
+def write_convocations(context: CommandContext, arguments: Any) -> None:
     """Write a meeting's convocations as a PDF and, unless previewing, record them as issued."""
+    from secretariat.features.meetings.convocation_printing import print_convocations
+
     target = check_document_path(arguments.target, ending=".pdf")
-    printed = context.app.print_convocations(
-        arguments.reference, target, record=not arguments.preview, progress=ConsoleProgress()
+    printed = print_convocations(
+        context.app, arguments.reference, target, record=not arguments.preview, progress=ConsoleProgress()
     )
     echo(ngettext("{count} convocation: {file}", "{count} convocations: {file}", printed.count, file=target))
     for name, reason in printed.left_out:

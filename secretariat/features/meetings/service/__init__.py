@@ -1,4 +1,7 @@
-"""Create, convene, end and document meetings."""
+"""Create, convene, end and document meetings.
+
+Votes, proxies and the minute book are imported inside methods, so that listing meetings does not load them.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +50,10 @@ class MeetingInUseError(UserError):
     """The meeting has dependent records, so it can be cancelled but not deleted."""
 
 
+class NoAssemblyError(NotFoundError):
+    """Raised when no general assembly is left to convene."""
+
+
 class MeetingStateError(UserError):
     """The meeting cannot move from its current state to the requested one."""
 
@@ -73,6 +80,8 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
 
     def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
         """Return takeover warnings for an assembly, or absence warnings for a committee meeting."""
+        from secretariat.features.meetings.proxies.queries import load_proxy_holders
+
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             if meeting.kind not in ASSEMBLIES:
@@ -82,7 +91,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 queries.load_meeting_statutes(unit.session, meeting),
                 held_on=meeting.held_on,
                 joined=load_join_dates(unit.session),
-                proxies=self._proxies(unit.session, meeting_id),
+                proxies=load_proxy_holders(unit.session, meeting_id),
             )
 
     def absences(self, on: date | None = None) -> tuple[AbsenceRow, ...]:
@@ -100,12 +109,21 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 )
             return meeting.id
 
+    def next_assembly_reference(self) -> str:
+        """Return the reference of the next general assembly that is not convened yet. Raises ``NoAssemblyError``."""
+        for row in self.meetings():
+            if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
+                return row.reference
+        raise NoAssemblyError(N_("No assembly is left to convene: create one first."))
+
     def save_meeting(self, command: SaveMeeting) -> int:
         """Add or change a meeting and return its id.
 
         A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
         statutes.
         """
+        from secretariat.features.meetings.planning.service import create_default_agenda
+
         assert command.held_on is not None
         title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)
         message = N_("{title} changed") if command.meeting_id else N_("{title} added")
@@ -119,11 +137,13 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 return meeting.id
             meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
-                self._begin_agenda(unit, meeting)
+                create_default_agenda(unit, meeting)
             return meeting.id
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
         """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
+        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} removed"), title=meeting.title)
@@ -132,7 +152,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                     N_("“{title}” has convocations, a roll or minutes: they are kept. Cancel the meeting instead."),
                     title=meeting.title,
                 )
-            self._drop_votes(unit, meeting_id, None)
+            delete_votes(unit, meeting_id, None)
             for row in (
                 *queries.load_agenda_records(unit.session, meeting_id),
                 *queries.load_document_records(unit.session, meeting_id),

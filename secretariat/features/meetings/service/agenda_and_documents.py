@@ -79,6 +79,8 @@ class AgendaActions(MeetingsServiceBase):
 
     def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
         """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
+        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+
         with self._store.write("") as unit:
             item = unit.load(MeetingAgendaItem, item_id, version)
             unit.label(N_("Agenda item “{title}” removed"), title=item.title)
@@ -88,7 +90,7 @@ class AgendaActions(MeetingsServiceBase):
             others = [
                 other for other in queries.load_agenda_records(unit.session, item.meeting_id) if other.id != item_id
             ]
-            self._drop_votes(unit, item.meeting_id, item_id)
+            delete_votes(unit, item.meeting_id, item_id)
             unit.delete(item)
             renumber_agenda_items(others)
 

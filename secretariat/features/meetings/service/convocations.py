@@ -88,6 +88,9 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
 
     def convocation_draft(self, meeting_id: int, *, with_candidates: bool = False) -> ConvocationDraft:
         """Load the data for a meeting's convocations: recipients, voting rights, addresses and templates."""
+        from secretariat.features.meetings.minute_book.queries import load_latest_citation
+        from secretariat.features.meetings.voting.queries.elections import load_announced_elections
+
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             detail = self._load_detail(unit, meeting_id)
@@ -118,8 +121,8 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 issued_on=detail.today,
                 actor=self._store.person,
                 stamp=queries.compute_convocation_digest(detail),
-                mark=self._mark(unit.session),
-                elections=self._elections(unit.session, meeting_id),
+                mark=load_latest_citation(unit.session),
+                elections=load_announced_elections(unit.session, meeting_id),
             )
 
     def convocation_letters(

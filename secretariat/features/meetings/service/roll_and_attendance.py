@@ -114,9 +114,11 @@ class RollActions(MeetingsServiceBase):
         self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
     ) -> None:
         """Reject changes to the attendees of a closed meeting, whose minutes and quorum use check-ins."""
+        from secretariat.features.meetings.live_meeting.queries import find_meeting_attendees
+
         if not any(party_ids):  # guests are always typed by hand
             return
-        attendees = self._load_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
+        attendees = find_meeting_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
         is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
         if attendees and (is_attending or not attendees.isdisjoint(party_ids)):
             raise AttendanceLockedError(

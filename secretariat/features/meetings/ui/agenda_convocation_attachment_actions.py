@@ -238,7 +238,7 @@ class MeetingActions:
         meetings = self._app.meetings
         act(
             self._context,
-            lambda _progress: meetings.find(self._app.next_assembly_reference()),
+            lambda _progress: meetings.find(meetings.next_assembly_reference()),
             on_done=lambda meeting_id: tool.open(self._page, MeetingToolRequest(meeting_id=meeting_id, is_ahead=True)),
             owner=self._page,
         )

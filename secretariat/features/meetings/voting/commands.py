@@ -14,11 +14,9 @@ from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportOptions
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.formats.table_types import VoteFile
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,15 +103,6 @@ class MarkVoted:
     def __post_init__(self) -> None:
         if (self.resolution_id is None) == (self.round_id is None):
             raise ValueError("a mark belongs to one resolution or to one round")
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ImportOnlineVotes:
-    """Import the files of an e-voting tool: either its ballots, or its voter list and its results."""
-
-    meeting_id: int
-    files: tuple[VoteFile, ...]
-    answers: VoteImportOptions = field(default_factory=VoteImportOptions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

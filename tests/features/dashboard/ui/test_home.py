@@ -96,7 +96,7 @@ def test_the_cards_are_whole_from_the_first_paint(
 def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened: MainWindow, qtbot: QtBot) -> None:
     app = opened.context.app
     assert app is not None
-    meeting_id = app.meetings.find(app.next_assembly_reference())
+    meeting_id = app.meetings.find(app.meetings.next_assembly_reference())
     before = app.proxies.detail(meeting_id)
     givers = {row.giver_id for row in before.rows}
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]

@@ -20,14 +20,15 @@ from secretariat.core.i18n import set_language
 from secretariat.core.routes import MeetingStep
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.evoting.rules.voter_list_export import VotingTool
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPromptBar
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.queries.evoting_imports import describe_vote_imports
+from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.shell.main_window import MainWindow
@@ -67,7 +68,7 @@ def written(folder: Path, *lines: str) -> Path:
 
 
 def kept(held: Held) -> list[tuple[int, int, int]]:
-    polls = held.app.voting.load_import_context(held.meeting).polls
+    polls = held.app.service(EvotingService).load_import_context(held.meeting).polls
     tallies = [sum((count.tally for count in poll.counted), VoteTally()) for poll in polls if poll.counted]
     return [(tally.for_count, tally.against_count, tally.abstention_count) for tally in tallies]
 

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import datetime
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.models import LiveMeetingPause
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, VotingProgress
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import MeetingCheckInActions
 from secretariat.features.meetings.live_meeting.service.attendance_list_at_closing import save_final_attendance
@@ -26,6 +23,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
 
 class LiveMeetingStateError(UserError):
@@ -33,20 +31,7 @@ class LiveMeetingStateError(UserError):
 
 
 class LiveMeetingService(MeetingCheckInActions, NoteActions):
-    """Run a meeting in progress. Every action is committed before it returns.
-
-    ``end_votes`` applies the vote results at closing; it is injected from a higher-level package.
-    """
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        votes: Callable[[Session, int], VotingProgress],
-        end_votes: Callable[[WriteUnit, Meeting], None],
-    ) -> None:
-        super().__init__(store, votes=votes)
-        self._end_votes = end_votes
+    """Run a meeting in progress. Every action is committed before it returns."""
 
     def detail(self, meeting_id: int) -> LiveMeetingDetail:
         """Return the current roll, check-ins, proxies, officers and notes of a meeting."""
@@ -90,7 +75,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
                 return
             since = queries.load_meeting_officers(unit.session, live_meeting)[-1].since
             at = self._resolve_time(unit, meeting, command.at, since)
-            voted_at = self._votes(unit.session, meeting.id).opened_at
+            voted_at = load_voting_progress(unit.session, meeting.id).opened_at
             if change_officers(unit, live_meeting, command, at=at, voted_at=voted_at):
                 self._check_after_last_vote(unit, meeting, at)
 
@@ -122,11 +107,13 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         Voted elections are closed too and their winners get mandates. Raises ``UserError`` if this fails or a vote is
         still open.
         """
+        from secretariat.features.meetings.planning.service.agenda_suggestions import apply_vote_results
+
         with self._store.write("") as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             unit.label(N_("Sitting of “{title}” closed"), title=meeting.title)
             live_meeting = self._ensure_live_meeting(unit, meeting)
-            if self._votes(unit.session, meeting_id).is_open:
+            if load_voting_progress(unit.session, meeting_id).is_open:
                 raise LiveMeetingStateError(
                     N_("A vote is open: proclaim its result, or record why it was not put to the vote.")
                 )
@@ -141,7 +128,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             detail = self._load_live_detail(unit, meeting, reads_codes=False)
             save_final_attendance(unit, meeting, detail, opened_at=live_meeting.opened_at, closed_at=closed_at)
             if not without_quorum:
-                self._end_votes(unit, meeting)
+                apply_vote_results(unit, meeting)
             live_meeting.closed_at = closed_at
             meeting.state = MeetingState.QUORUM_FAILED if without_quorum else MeetingState.CLOSED
 

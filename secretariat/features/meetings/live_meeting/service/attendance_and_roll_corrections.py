@@ -33,6 +33,7 @@ from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members import queries as member_queries
 from secretariat.features.members.models import Party
 
@@ -175,7 +176,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             return tuple(entry.name for entry in entries)
 
     def _check_no_vote_decided(self, unit: WriteUnit, meeting: Meeting) -> None:
-        if self._votes(unit.session, meeting.id).decided_at is not None:
+        if load_voting_progress(unit.session, meeting.id).decided_at is not None:
             raise VoteDecidedError(N_("A vote was decided on this roll: it no longer changes."))
 
     def _record_arrival(self, unit: WriteUnit, meeting: Meeting, command: MeetingCheckIn) -> MeetingCheckInResult:

@@ -18,6 +18,7 @@ from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
 from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Party
 
 _ACCEPTED_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.IN_POT, ProxyStatus.TO_REASSIGN})
@@ -147,7 +148,7 @@ class ProxiesService(LiveMeetingServiceBase):
             check_meeting_editable(meeting)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} removed"), name=name)
-            decided_at = self._votes(unit.session, meeting.id).decided_at
+            decided_at = load_voting_progress(unit.session, meeting.id).decided_at
             if decided_at is not None and proxy.received_at < decided_at:
                 raise InvalidProxyError(
                     N_("A vote was decided since the proxy of {name} came: withdraw it instead."), name=name

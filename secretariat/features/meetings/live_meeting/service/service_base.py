@@ -2,27 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_time
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, VotingProgress
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
 from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
 
 class InvalidMeetingTimeError(UserError):
@@ -34,18 +32,14 @@ class VoteDecidedError(InvalidMeetingTimeError):
 
 
 class LiveMeetingServiceBase(MeetingsServiceBase):
-    """Hold the store and ``votes``, a callback that loads the voting progress from a higher package."""
-
-    def __init__(self, store: Store, *, votes: Callable[[Session, int], VotingProgress]) -> None:
-        super().__init__(store)
-        self._votes = votes
+    """Provide the loading and checks that the services of a live meeting share."""
 
     def _load_live_detail(self, unit: ReadUnit, meeting: Meeting, *, reads_codes: bool = True) -> LiveMeetingDetail:
         now, today = self._store.clock.now(), self._today(unit)
         detail = queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today, reads_codes=reads_codes)
         if not detail.statutes.quorum_counts_advance:
             return detail
-        return replace(detail, advance=self._votes(unit.session, meeting.id).in_advance())
+        return replace(detail, advance=load_voting_progress(unit.session, meeting.id).in_advance())
 
     def _ensure_live_meeting(self, unit: WriteUnit, meeting: Meeting) -> LiveMeeting:
         """Return the live meeting record. On first use, create it and freeze the roll and the statutes."""
@@ -80,7 +74,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
 
     def _check_after_last_vote(self, unit: ReadUnit, meeting: Meeting, at: datetime) -> None:
         """Raise ``VoteDecidedError`` for a time before the last decided vote."""
-        decided_at = self._votes(unit.session, meeting.id).decided_at
+        decided_at = load_voting_progress(unit.session, meeting.id).decided_at
         if decided_at is not None and at < decided_at:
             raise VoteDecidedError(
                 N_("A vote was decided at {time} and its figures stay: give that hour or a later one."),

@@ -47,7 +47,7 @@ from secretariat.features.meetings.voting.queries import (
     load_advance_voter_ids,
     load_imported_voters,
 )
-from secretariat.features.meetings.voting.queries.evoting_imports import (
+from secretariat.features.meetings.voting.queries.imported_ballots import (
     describe_vote_imports,
     load_voters_imported_after,
 )

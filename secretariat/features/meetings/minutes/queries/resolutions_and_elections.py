@@ -49,7 +49,7 @@ from secretariat.features.meetings.voting.queries import (
     load_named_votes,
     load_resolutions,
 )
-from secretariat.features.meetings.voting.queries.evoting_imports import (
+from secretariat.features.meetings.voting.queries.imported_ballots import (
     count_imported_votes_before,
     describe_imported_round_ballots,
 )

@@ -44,7 +44,7 @@ from secretariat.features.meetings.minutes.service.vote_recalculation import rec
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.voting.service.vote_times_undo_guard import load_vote_decision_times
+from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
 
 
 class NoClosedLiveMeetingError(UserError):

@@ -18,7 +18,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeet
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
-from secretariat.features.meetings.voting.rules.evoting.import_context import build_poll_key
+from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.text.multi_option_vote_results import format_voting_method
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop

@@ -26,31 +26,11 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Majo
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.text.multi_option_vote_results import format_short_outcome
-from secretariat.ui.badge_and_gauge_painting import BarPart
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 
 MODE_ICONS = {ParticipationMode.ROOM: ("user", "ok"), ParticipationMode.REMOTE: ("video", "info")}
-
-
-def build_quorum_segments(quorum: QuorumCount, *, with_remote: bool = True, with_proxies: bool = True) -> list[BarPart]:
-    """Build the segments of the quorum gauge: room, video, proxies and advance votes."""
-    parts = [
-        BarPart(value=quorum.room, token="ok_fill", text=_("{count} in the room", count=quorum.room)),
-        BarPart(value=quorum.remote, token="info_fill", text=_("{count} on video", count=quorum.remote)),
-        BarPart(
-            value=quorum.represented,
-            token="plum_fill",
-            text=ngettext("{count} proxy", "{count} proxies", quorum.represented),
-        ),
-    ]
-    included = [True, with_remote, with_proxies]
-    segments = [part for part, is_included in zip(parts, included, strict=True) if is_included]
-    if quorum.advance:
-        text = ngettext("{count} voted in advance", "{count} voted in advance", quorum.advance)
-        segments.append(BarPart(value=quorum.advance, token="warn_fill", text=text))
-    return segments
 
 
 def format_quorum_caption(quorum: QuorumCount) -> str:
@@ -61,26 +41,6 @@ def format_quorum_caption(quorum: QuorumCount) -> str:
     if quorum.counts_votes:
         return ngettext("votes, {count} required", "votes, {count} required", needed)
     return ngettext("there, {count} required (person)", "there, {count} required (persons)", needed)
-
-
-def format_quorum_margin(quorum: QuorumCount) -> str:
-    """State how far attendance is above or below the quorum, e.g. « Marge de 11 voix. »."""
-    if quorum.threshold is None:
-        return _("The recorded rules set no quorum.")
-    margin = quorum.margin
-    if quorum.counts_votes:
-        text = (
-            ngettext("Margin of {count} vote.", "Margin of {count} votes.", margin)
-            if margin >= 0
-            else ngettext("{count} vote is missing.", "{count} votes are missing.", -margin)
-        )
-    else:
-        text = (
-            ngettext("Margin of {count} person.", "Margin of {count} persons.", margin)
-            if margin >= 0
-            else ngettext("{count} person is missing.", "{count} persons are missing.", -margin)
-        )
-    return _("{margin} Recomputed at each arrival, departure and vote.", margin=text)
 
 
 def format_votes_held(snapshot: PresenceSnapshot, party_id: int, proxy_count: int) -> str:
@@ -176,20 +136,6 @@ def format_short_result(stage: VoteStage, figures: VoteFigures) -> str:
         return _("adopted unanimously")
     counts = format_short_tally(figures.tally)
     return _("adopted, {counts}", counts=counts) if figures.is_adopted else _("rejected, {counts}", counts=counts)
-
-
-def format_tally(tally: VoteTally) -> str:
-    """Spell out a tally, e.g. « 44 pour, 9 contre, 3 abstentions »."""
-    parts = [
-        ngettext("{count} for", "{count} for", tally.for_count),
-        ngettext("{count} against", "{count} against", tally.against_count),
-        ngettext("{count} abstention", "{count} abstentions", tally.abstention_count),
-    ]
-    if tally.blank_count:
-        parts.append(ngettext("{count} blank", "{count} blank", tally.blank_count))
-    if tally.null_count:
-        parts.append(ngettext("{count} null", "{count} null", tally.null_count))
-    return ", ".join(parts)
 
 
 def format_vote_share(count: int, tally: VoteTally, *, is_short: bool = False) -> str:

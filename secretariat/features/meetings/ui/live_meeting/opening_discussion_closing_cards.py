@@ -18,6 +18,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeet
 from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names, find_incomplete_names
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
+from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
@@ -129,7 +130,7 @@ class OpeningCard(CardPanel):
         is_open = live.is_open
         self.title.setText(_("Officers of the sitting") if is_open else _("Open the sitting"))
         if quorum.threshold is None:
-            self.strip.set_result("ok", _("No quorum is asked for"), live_meeting_text.format_quorum_margin(quorum))
+            self.strip.set_result("ok", _("No quorum is asked for"), format_quorum_margin(quorum))
         elif quorum.is_reached:
             self.strip.set_result("ok", _("The quorum is reached"), live_meeting_text.format_quorum_progress(quorum))
         else:

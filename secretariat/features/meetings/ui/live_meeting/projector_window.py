@@ -16,6 +16,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeet
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
+from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import (
@@ -110,14 +111,14 @@ class ProjectorWindow(QWidget):
         """Show the current point and quorum. Secret and electronic counts stay hidden until proclaimed."""
         quorum = live.quorum
         self.gauge.set_gauge(
-            live_meeting_text.build_quorum_segments(quorum),
+            build_quorum_segments(quorum),
             total=max(quorum.base, 1),
             threshold=quorum.threshold or 0,
             figure=str(quorum.counted),
             caption=live_meeting_text.format_quorum_caption(quorum),
-            sentence=live_meeting_text.format_quorum_margin(quorum),
+            sentence=format_quorum_margin(quorum),
         )
-        self.legend.set_parts(live_meeting_text.build_quorum_segments(quorum))
+        self.legend.set_parts(build_quorum_segments(quorum))
         entry = vote.entry if vote is not None else None
         self.heading.setText(live.detail.meeting.title)
         is_between = point is None or not (point.is_done or point.is_running)
@@ -125,7 +126,7 @@ class ProjectorWindow(QWidget):
         if vote is None or entry is None:
             self.title.setText(point.title if point is not None else live.detail.meeting.title)
             self.text.clear()
-            self.state.setText(live_meeting_text.format_quorum_margin(quorum))
+            self.state.setText(format_quorum_margin(quorum))
             self._counts.hide()
             self._show_election(point.election if point is not None and live.detail.opened_at else None, live)
             return

@@ -25,7 +25,7 @@ from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, PRO
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import translate_reason
+from secretariat.features.meetings.ui.shared.vote_text import translate_reason
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.ui.actions import act

@@ -15,6 +15,7 @@ from secretariat.features.meetings.ui.live_meeting import attendance_and_results
 from secretariat.features.meetings.ui.live_meeting.electoral_roll_correction_panel import RollCorrectionPanel
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
+from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
 from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, divider_line, label, row
@@ -49,10 +50,8 @@ class QuorumPanel(Panel):
         quorum, statutes = live.quorum, live.detail.statutes
         self.title.setText(_("Quorum") if live.part_quorum is None else _("Quorum, extraordinary part"))
         has_remote = statutes.quorum_counts_remote or quorum.threshold is None
-        parts = live_meeting_text.build_quorum_segments(
-            quorum, with_remote=has_remote, with_proxies=statutes.quorum_counts_represented
-        )
-        margin = live_meeting_text.format_quorum_margin(quorum)
+        parts = build_quorum_segments(quorum, with_remote=has_remote, with_proxies=statutes.quorum_counts_represented)
+        margin = format_quorum_margin(quorum)
         caption = live_meeting_text.format_quorum_caption(quorum)
         if quorum.threshold is None:
             self.pill.set_state(_("No quorum"), "neutral", "none")
@@ -71,7 +70,7 @@ class QuorumPanel(Panel):
                 "Quorum: {figure} {caption}. {state}.", figure=quorum.counted, caption=caption, state=self.pill.text
             ),
         )
-        self.legend.set_parts(live_meeting_text.build_quorum_segments(quorum, with_proxies=statutes.proxies_allowed))
+        self.legend.set_parts(build_quorum_segments(quorum, with_proxies=statutes.proxies_allowed))
         self.sentence.setText(margin)
 
     def set_low(self, is_low: bool) -> None:

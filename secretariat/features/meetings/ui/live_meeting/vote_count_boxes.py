@@ -10,6 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.text import join_clauses
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel, VoteResultPreview
+from secretariat.features.meetings.ui.shared.vote_text import format_tally
 from secretariat.features.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
@@ -286,7 +287,7 @@ class CountsPanel(QWidget):
             BarPart(value=tally.get_votes(option), token=get_choice_color(option), text=format_choice(option))
             for option in order
         ]
-        sentence = format_proposal_counts(stage, tally) if stage.tally_keys else live_meeting_text.format_tally(tally)
+        sentence = format_proposal_counts(stage, tally) if stage.tally_keys else format_tally(tally)
         if entry.hides_partial_result:
             parts, sentence = [BarPart(value=tally.total, token="neutral_fill")], self.counted.text()
         self.bar.set_parts(

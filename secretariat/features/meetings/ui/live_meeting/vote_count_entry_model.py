@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.ui.shared.vote_text import translate_reason
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
@@ -201,9 +201,3 @@ def _format_missing_votes(difference: int) -> str:
         "{count} votes present are not counted: count them, or say why.",
         difference,
     )
-
-
-def translate_reason(reason: tuple[str, Mapping[str, object]]) -> str:
-    """Format a ``(message, values)`` reason in the user's language."""
-    message, values = reason
-    return str(UserError(message, **values))

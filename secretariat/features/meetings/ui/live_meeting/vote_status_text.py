@@ -10,6 +10,7 @@ from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_status_text import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteResultPreview
+from secretariat.features.meetings.ui.shared.vote_text import format_tally
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -113,7 +114,7 @@ def _format_entry_hint(stage: VoteStage) -> str:
 
 
 def _format_counts(stage: VoteStage, tally: VoteTally) -> str:
-    return format_proposal_counts(stage, tally) if stage.tally_keys else live_meeting_text.format_tally(tally)
+    return format_proposal_counts(stage, tally) if stage.tally_keys else format_tally(tally)
 
 
 def _describe_result(

@@ -15,7 +15,7 @@ from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries.elections import load_rounds
-from secretariat.features.meetings.voting.queries.evoting_imports import has_imported_ballots, map_givers_to_holders
+from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, map_givers_to_holders
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.features.members.models import Party
 

@@ -12,7 +12,7 @@ from secretariat.features.meetings.proxies.queries import load_proxy_holders, lo
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
 from secretariat.features.meetings.voting.queries.elections import load_rounds
-from secretariat.features.meetings.voting.queries.evoting_imports import (
+from secretariat.features.meetings.voting.queries.imported_ballots import (
     RULING_KEY_PREFIX,
     get_box_poll_key,
     map_givers_to_holders,

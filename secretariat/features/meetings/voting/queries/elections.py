@@ -43,7 +43,7 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     keeps_seat,
 )
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import build_round_count
+from secretariat.features.meetings.voting.rules.imported_ballots import build_round_count
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import Gender, State, infer_gender
 

@@ -35,7 +35,7 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     find_list_heads,
 )
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
-from secretariat.features.meetings.voting.rules.evoting.import_context import build_poll_key
+from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.rules.result_snapshots import compute_turnout_by_channel
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
 from secretariat.features.meetings.voting.service.base_and_state_checks import (

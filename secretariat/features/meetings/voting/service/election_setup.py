@@ -22,7 +22,7 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.evoting_imports import has_imported_ballots, load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, load_round_ballot_boxes
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase

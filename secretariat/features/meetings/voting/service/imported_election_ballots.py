@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.evoting_imports import load_imported_boxes, load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.imported_ballots import load_imported_boxes, load_round_ballot_boxes
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError, RoundCount
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 

@@ -22,7 +22,7 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.evoting_imports import has_imported_ballots
+from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, serialize_fraction

@@ -26,8 +26,8 @@ from secretariat.features.meetings.voting.queries.vote_end_time import compute_v
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
-from secretariat.features.meetings.voting.rules.evoting.import_context import build_poll_key
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
+from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     GroupTally,

@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, Election, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.evoting_imports import load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.live_vote_detail import load_vote_detail
 from secretariat.features.meetings.voting.queries.vote_end_time import compute_vote_end_time
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState

@@ -9,9 +9,9 @@ from pathlib import Path
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.i18n import _
-from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.import_preview import VoteImportPreview, may_store_original_file
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import (
+from secretariat.features.evoting.rules.import_context import VoteImportContext
+from secretariat.features.evoting.rules.import_preview import VoteImportPreview, may_store_original_file
+from secretariat.features.evoting.rules.voter_list_export import (
     InvitedVoter,
     VotingTool,
     build_voters_table,

@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from secretariat.core.i18n import N_, TextChoices, _
-from secretariat.features.meetings.voting.rules.evoting.import_context import Poll, VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import (
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.poll_and_answer_matching import (
     MappingPrompt,
     VoteAnswerParser,
     has_resolution_number,
@@ -22,7 +22,7 @@ from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching
     parse_tick,
     parse_vote_choice,
 )
-from secretariat.features.meetings.voting.rules.evoting.timestamp_parsing import starts_with_date
+from secretariat.features.evoting.rules.timestamp_parsing import starts_with_date
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile
 

@@ -5,28 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime, time, tzinfo
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_time
-from secretariat.features.meetings.text import format_reasons, format_vote_count
+from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotLine, BallotStatus
-from secretariat.features.meetings.voting.rules.evoting.import_context import VoteImportSummary
-
-_HEADINGS = {
-    BallotStatus.UNKNOWN: N_("To be named: not recognised"),
-    BallotStatus.WEIGHT: N_("To be checked: other votes than on the roll"),
-    BallotStatus.UNCLEAR: N_("Waiting: answers that are not understood"),
-    BallotStatus.REPLACED: N_("Replaced by a later vote of the same person"),
-    BallotStatus.COUNTED: N_("Counted"),
-    BallotStatus.ABSENT: N_("Did not vote"),
-}
-
-
-def format_ballot_status(line: BallotLine) -> str:
-    """Format the status of a vote file's line, with the reason if it is not counted."""
-    if line.status in _HEADINGS:
-        return _(_HEADINGS[line.status])
-    return _("Not counted: {reason}", reason=format_reasons(line.reasons) or _("without a vote on the roll"))
+from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 
 
 def format_turnout(voter_count: int, votes: int) -> str:

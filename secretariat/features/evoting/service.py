@@ -12,13 +12,24 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.files import build_archived_vote_file, write_voters
+from secretariat.features.evoting.queries import load_vote_import_context
+from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_preview import (
+    VoteImportBlocker,
+    VoteImportPreview,
+    build_tie_key,
+    preview_vote_import,
+)
+from secretariat.features.evoting.rules.voter_list_export import VotingTool, build_invited_voters
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
 from secretariat.features.meetings.voting import queries
-from secretariat.features.meetings.voting.commands import ImportOnlineVotes
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -31,28 +42,15 @@ from secretariat.features.meetings.voting.models import (
     VoteCount,
 )
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries import evoting_imports as vote_import_queries
+from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
 from secretariat.features.meetings.voting.queries.advance_votes_needing_ruling import (
     build_ruling_key,
     compute_text_digest,
 )
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.features.meetings.voting.rules.evoting.ballot_tallies_per_poll import BallotBox
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
-    CHOICES_BY_COUNT_KEY,
-    Poll,
-    VoteImportContext,
-)
-from secretariat.features.meetings.voting.rules.evoting.import_preview import (
-    VoteImportBlocker,
-    VoteImportPreview,
-    build_tie_key,
-    preview_vote_import,
-)
-from secretariat.features.meetings.voting.rules.evoting.summary_text import format_late_count_note
-from secretariat.features.meetings.voting.rules.evoting.voter_list_export import VotingTool, build_invited_voters
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.imported_ballots import CHOICES_BY_COUNT_KEY
 from secretariat.features.meetings.voting.service.base_and_state_checks import (
     VotingNotAllowedError,
     check_quorum_reached,
@@ -69,23 +67,21 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     ResolutionVotingActions,
     check_resolution_votable,
 )
-from secretariat.features.meetings.voting.voter_list_export import build_archived_vote_file, write_voters
+from secretariat.features.meetings.voting.text.imported_ballots import format_late_count_note
 
 
 class VoteFileRejectedError(UserError):
     """Raised when a vote file is not understood or contradicts the roll; nothing is imported."""
 
 
-class EvotingActions(ResolutionVotingActions, RoundActions):
+class EvotingService(ResolutionVotingActions, RoundActions):
     """Export voter lists to e-voting tools and import their results."""
 
     def load_import_context(self, meeting_id: int) -> VoteImportContext:
         """Load the polls and voters needed to preview a meeting's vote import or export its voter list."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return vote_import_queries.load_vote_import_context(
-                unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
-            )
+            return load_vote_import_context(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def write_voters(self, meeting_id: int, tool: VotingTool, target: Path) -> int:
         """Write the voter list for an e-voting tool, with current proxies, and return the number of lines."""
@@ -104,9 +100,7 @@ class EvotingActions(ResolutionVotingActions, RoundActions):
         channel = command.answers.counted_as
         with self._store.write("") as unit:
             meeting = self._lock_meeting(unit, command.meeting_id, until_signed=True)
-            context = vote_import_queries.load_vote_import_context(
-                unit.session, meeting, now=unit.now, today=self._today(unit)
-            )
+            context = load_vote_import_context(unit.session, meeting, now=unit.now, today=self._today(unit))
             preview = preview_vote_import(context, command.files, command.answers)
             if preview.obstacle is not None:
                 error_class = (

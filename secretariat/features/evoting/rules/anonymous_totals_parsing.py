@@ -8,23 +8,18 @@ from typing import Any, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.voting.rules.election_winners import RoundCount, check_round_count
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import PollTitleResolver
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
-    BALLOT_COUNT_KEY,
-    BLANK,
-    NULL,
-    Poll,
-    VoteImportContext,
-)
-from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import PollTitleResolver
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.poll_and_answer_matching import (
     VoteAnswerParser,
     build_topic_title,
     normalize_phrase,
     parse_vote_choice,
 )
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.election_winners import check_round_count
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.imported_ballots import BALLOT_COUNT_KEY, BLANK, build_round_count
 from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.formats.header_detection import split_header_words
@@ -126,17 +121,6 @@ def map_totals_to_polls(
         # Having no opinion on one candidate does not make the ballot blank.
         counts[key].update(dict.fromkeys(set(ticks or ()) - ({BLANK} if subject else set()), total.votes))
     return dict(counts)
-
-
-def build_round_count(counts: Mapping[str, int]) -> RoundCount:
-    """Convert keyed counts to a ``RoundCount``: « 12 » holds candidate 12's votes, « -12 » the no votes."""
-    return RoundCount(
-        ballot_count=counts.get(BALLOT_COUNT_KEY, 0),
-        blank_count=counts.get(BLANK, 0),
-        null_count=counts.get(NULL, 0),
-        votes={int(key): votes for key, votes in counts.items() if key.isdecimal()},
-        against={int(key[1:]): votes for key, votes in counts.items() if key.startswith("-")},
-    )
 
 
 def compute_remaining_votes(poll: Poll, counts: Mapping[str, int], key: str, votes: int) -> int:

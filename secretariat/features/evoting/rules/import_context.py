@@ -4,27 +4,32 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
 from functools import cached_property
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.evoting.rules.voter_matching import VoterLookup
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import Elector, PresenceSnapshot
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.voting.rules.election_winners import Contender, find_list_heads
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VotingMethod
-from secretariat.features.meetings.voting.rules.evoting.voter_matching import VoterLookup
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VotingMethod
+from secretariat.features.meetings.voting.rules.imported_ballots import (
+    ABSTENTION,
+    AGAINST,
+    BLANK,
+    CHOICES_BY_COUNT_KEY,
+    FOR,
+    NULL,
+    VoteImportSummary,
+    build_poll_key,
+)
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 
-CHOICES_BY_COUNT_KEY = {f"{choice.value}_count": choice for choice in BallotChoice}
-"""The choices, keyed by the name of their count in a tally."""
-FOR, AGAINST, ABSTENTION, BLANK, NULL = CHOICES_BY_COUNT_KEY
-BALLOT_COUNT_KEY = "ballot_count"
 VOTE_OVER_REASON = N_("this vote is over")
 
 
@@ -136,31 +141,6 @@ class Poll:
             short = subject if self.stage is not None and not self.is_for_or_against else name
             labels |= {key: f"{short} · {label}" for key, label in self.get_grades(subject).items()} or {subject: short}
         return labels | self.neutral_choices
-
-
-def build_poll_key(id_: int, *, is_election: bool) -> str:
-    """Build a poll's key from its id: « r12 » for a resolution, « e3 » for an election."""
-    return f"{'e' if is_election else 'r'}{id_}"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class VoteImportSummary:
-    """Summarise an imported vote file with the keys of its open ``polls``.
-
-    ``waiting`` maps the voters whose totals are still missing to the party that cast their votes.
-    """
-
-    id: int
-    taken_at: datetime
-    counted_as: VoteChannel
-    file_name: str
-    first_at: datetime | None
-    last_at: datetime | None
-    voter_count: int
-    votes: int
-    aside_count: int
-    polls: frozenset[str]
-    waiting: Mapping[int, int]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,23 +7,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from secretariat.core.errors import UserError
-from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, compute_round_outcome
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
-from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import build_round_count
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     BallotLine,
     BallotStatus,
     build_ballot_keys,
     group_givers_by_holder,
     may_cast,
 )
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, compute_round_outcome
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.imported_ballots import (
     BALLOT_COUNT_KEY,
     CHOICES_BY_COUNT_KEY,
-    Poll,
-    VoteImportContext,
+    build_round_count,
 )
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 

@@ -8,15 +8,9 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from secretariat.core.i18n import _
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
-    ABSTENTION,
-    AGAINST,
-    BLANK,
-    FOR,
-    NULL,
-    Poll,
-)
-from secretariat.features.meetings.voting.rules.evoting.timestamp_parsing import starts_with_date
+from secretariat.features.evoting.rules.import_context import Poll
+from secretariat.features.evoting.rules.timestamp_parsing import starts_with_date
+from secretariat.features.meetings.voting.rules.imported_ballots import ABSTENTION, AGAINST, BLANK, FOR, NULL
 from secretariat.formats.header_detection import split_header_words
 
 _CHOICE_SYNONYMS = {

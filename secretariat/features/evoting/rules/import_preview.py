@@ -12,19 +12,14 @@ from datetime import datetime, time
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_long_date
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
-from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
-from secretariat.features.meetings.voting.rules.evoting.anonymous_totals_parsing import (
+from secretariat.features.evoting.rules.anonymous_totals_parsing import (
     AnswerTotal,
     find_totals_mismatch,
     map_totals_to_polls,
     parse_result_totals,
     parse_table_totals,
 )
-from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -33,26 +28,26 @@ from secretariat.features.meetings.voting.rules.evoting.ballot_parsing_and_valid
     group_givers_by_holder,
     parse_ballot_lines,
 )
-from secretariat.features.meetings.voting.rules.evoting.ballot_tallies_per_poll import (
-    BallotBox,
-    add_voter_to_box,
-    build_ballot_box,
-)
-from secretariat.features.meetings.voting.rules.evoting.column_detection import (
+from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox, add_voter_to_box, build_ballot_box
+from secretariat.features.evoting.rules.column_detection import (
     IDENTITY_ROLES,
     VoteColumnMapping,
     VoteColumnRole,
     detect_vote_columns,
 )
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.imported_ballots import (
     AGAINST,
     BALLOT_COUNT_KEY,
     FOR,
-    Poll,
-    VoteImportContext,
     VoteImportSummary,
 )
-from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
 from secretariat.formats.table_reader import compute_header_signature
 from secretariat.formats.table_types import VoteFile
 

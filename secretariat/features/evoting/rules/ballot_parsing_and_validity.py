@@ -10,23 +10,25 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
-from secretariat.features.meetings.voting.rules.evoting.column_detection import (
+from secretariat.features.evoting.rules.column_detection import (
     IDENTITY_ROLES,
     VoteColumnMapping,
     VoteColumnRole,
     is_submission_time_header,
 )
-from secretariat.features.meetings.voting.rules.evoting.import_context import BLANK, NULL, Poll, VoteImportContext
-from secretariat.features.meetings.voting.rules.evoting.poll_and_answer_matching import (
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.poll_and_answer_matching import (
     MappingPrompt,
     VoteAnswerParser,
     build_topic_title,
     list_poll_targets,
     match_poll_title,
 )
-from secretariat.features.meetings.voting.rules.evoting.timestamp_parsing import parse_vote_timestamps
+from secretariat.features.evoting.rules.timestamp_parsing import parse_vote_timestamps
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
+from secretariat.features.meetings.voting.rules.imported_ballots import BLANK, NULL
 from secretariat.formats.table_types import VoteFile
 
 
@@ -348,3 +350,20 @@ def build_ballot_keys(poll: Poll, ticks: Iterable[str]) -> tuple[str, ...]:
     if poll.seats is not None:
         return tuple(chosen) if len(chosen) <= get_max_names_per_ballot(poll.seats.kind, poll.seats.seats) else (NULL,)
     return tuple(chosen) if len(ticked) == 1 else (NULL,)
+
+
+_HEADINGS = {
+    BallotStatus.UNKNOWN: N_("To be named: not recognised"),
+    BallotStatus.WEIGHT: N_("To be checked: other votes than on the roll"),
+    BallotStatus.UNCLEAR: N_("Waiting: answers that are not understood"),
+    BallotStatus.REPLACED: N_("Replaced by a later vote of the same person"),
+    BallotStatus.COUNTED: N_("Counted"),
+    BallotStatus.ABSENT: N_("Did not vote"),
+}
+
+
+def format_ballot_status(line: BallotLine) -> str:
+    """Format the status of a vote file's line, with the reason if it is not counted."""
+    if line.status in _HEADINGS:
+        return _(_HEADINGS[line.status])
+    return _("Not counted: {reason}", reason=format_reasons(line.reasons) or _("without a vote on the roll"))

@@ -9,13 +9,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.i18n import N_, TextChoices, _, ngettext
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, VoterContact
 from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
-from secretariat.features.meetings.voting.rules.evoting.import_context import (
-    ABSTENTION,
-    Poll,
-    VoteImportContext,
-    VoterContact,
-)
+from secretariat.features.meetings.voting.rules.imported_ballots import ABSTENTION
 from secretariat.formats.table_writer import escape_csv_cell
 
 

@@ -1,0 +1,70 @@
+"""Format the counts, quorum and obstacles of a vote for the screen."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.ui.badge_and_gauge_painting import BarPart
+
+
+def build_quorum_segments(quorum: QuorumCount, *, with_remote: bool = True, with_proxies: bool = True) -> list[BarPart]:
+    """Build the segments of the quorum gauge: room, video, proxies and advance votes."""
+    parts = [
+        BarPart(value=quorum.room, token="ok_fill", text=_("{count} in the room", count=quorum.room)),
+        BarPart(value=quorum.remote, token="info_fill", text=_("{count} on video", count=quorum.remote)),
+        BarPart(
+            value=quorum.represented,
+            token="plum_fill",
+            text=ngettext("{count} proxy", "{count} proxies", quorum.represented),
+        ),
+    ]
+    included = [True, with_remote, with_proxies]
+    segments = [part for part, is_included in zip(parts, included, strict=True) if is_included]
+    if quorum.advance:
+        text = ngettext("{count} voted in advance", "{count} voted in advance", quorum.advance)
+        segments.append(BarPart(value=quorum.advance, token="warn_fill", text=text))
+    return segments
+
+
+def format_quorum_margin(quorum: QuorumCount) -> str:
+    """State how far attendance is above or below the quorum, e.g. « Marge de 11 voix. »."""
+    if quorum.threshold is None:
+        return _("The recorded rules set no quorum.")
+    margin = quorum.margin
+    if quorum.counts_votes:
+        text = (
+            ngettext("Margin of {count} vote.", "Margin of {count} votes.", margin)
+            if margin >= 0
+            else ngettext("{count} vote is missing.", "{count} votes are missing.", -margin)
+        )
+    else:
+        text = (
+            ngettext("Margin of {count} person.", "Margin of {count} persons.", margin)
+            if margin >= 0
+            else ngettext("{count} person is missing.", "{count} persons are missing.", -margin)
+        )
+    return _("{margin} Recomputed at each arrival, departure and vote.", margin=text)
+
+
+def format_tally(tally: VoteTally) -> str:
+    """Spell out a tally, e.g. « 44 pour, 9 contre, 3 abstentions »."""
+    parts = [
+        ngettext("{count} for", "{count} for", tally.for_count),
+        ngettext("{count} against", "{count} against", tally.against_count),
+        ngettext("{count} abstention", "{count} abstentions", tally.abstention_count),
+    ]
+    if tally.blank_count:
+        parts.append(ngettext("{count} blank", "{count} blank", tally.blank_count))
+    if tally.null_count:
+        parts.append(ngettext("{count} null", "{count} null", tally.null_count))
+    return ", ".join(parts)
+
+
+def translate_reason(reason: tuple[str, Mapping[str, object]]) -> str:
+    """Format a ``(message, values)`` reason in the user's language."""
+    message, values = reason
+    return str(UserError(message, **values))
