@@ -272,8 +272,8 @@ def _check_window(state: dict[str, Any]) -> str:
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
     from secretariat.bootstrap import new_association, open_association
     from secretariat.core.workstation_settings import load_settings
+    from secretariat.hookspecs.window import PAGES
     from secretariat.ui.shell.app import make_application, make_window
-    from secretariat.ui.shell.page_registry import TABS
 
     qt = make_application()
     window = make_window(load_settings(), open_association=open_association, new_association=new_association)
@@ -281,11 +281,11 @@ def _check_window(state: dict[str, Any]) -> str:
     window.show()
     window.opening.rebuild_pages(state["app"], "members")
     window.context.runner.wait_idle()
-    for tab in TABS:
-        window.show_tab(tab.key)
+    for page in (page for page in PAGES.enabled(window.context.features) if page.tab is not None):
+        window.show_page(page.key)
         window.context.runner.wait_idle()
         qt.processEvents()
-        assert not window.grab().isNull(), tab.key
+        assert not window.grab().isNull(), page.key
     assert window.isVisible()
     title = window.windowTitle()
     window.context.app = None

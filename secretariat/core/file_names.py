@@ -11,6 +11,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 
+ASSOCIATION_SUFFIX = ".secretariat"
 _RESERVED = frozenset(
     ["con", "prn", "aux", "nul", "clock$", "conin$", "conout$"]
     + [f"{port}{n}" for port in ("com", "lpt") for n in "0123456789¹²³"]

@@ -241,3 +241,8 @@ def format_duration(minutes: int) -> str:
     """Format minutes as hours and minutes, e.g. « 2 h 30 »."""
     hours, rest = divmod(minutes, 60)
     return f"{format_number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")
+
+
+def format_month_number(month: int) -> str:
+    """Return the name of a month from 1 to 12, such as « septembre »."""
+    return format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]

@@ -327,6 +327,18 @@ class IdentitySettingsRoute(WindowRoute):
     """Edit the association's name, address and hours."""
 
 
+class FeatureSettingsRoute(WindowRoute):
+    """Switch the optional features on or off."""
+
+
+class DeleteDemonstrationRoute(WindowRoute):
+    """Offer to delete the open demonstration."""
+
+
+class StatuteSettingsRoute(WindowRoute):
+    """Edit the rules of the statutes that the questionnaire does not ask about."""
+
+
 class SignatoriesRoute(WindowRoute):
     """Edit the association's signatories."""
 

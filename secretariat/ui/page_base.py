@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 if TYPE_CHECKING:
@@ -22,8 +24,15 @@ class SearchInput(Protocol):
 class Page(QWidget):
     """Define the commands that the main window sends to the current page. Most do nothing by default."""
 
+    subtab_changed = Signal()
     has_own_frame = False  # shown without the tabs
     context: UiContext
+    subtab = ""  # key of the sub-tab shown, in a page that has several
+
+    def show_subtab(self, key: str) -> None:
+        """Show one of the page's sub-tabs. A page that has several extends this, and calls it for its routes."""
+        self.subtab = key
+        self.subtab_changed.emit()
 
     def set_origin_label(self, page: str) -> None:
         """Give a page without tabs the label of the page that it was opened from."""
@@ -72,6 +81,10 @@ class Page(QWidget):
         from secretariat.ui.widgets.table_view import RowTableView
 
         return next((build_exportable_list(view) for view in self.findChildren(RowTableView) if view.isVisible()), None)
+
+    def get_import_handler(self) -> Callable[[], object] | None:
+        """Return the page's own import, which Ctrl+I then starts instead of the member import."""
+        return None
 
     def export_rows(self) -> None:
         """Export the visible list to a spreadsheet file."""

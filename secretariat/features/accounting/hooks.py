@@ -6,16 +6,23 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import AccountingRoute
 from secretariat.features.accounting import FEATURE
 from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from sqlalchemy import Select
 
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -70,3 +77,16 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
+
+    return AccountingExportView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="accountant", tab=Tab.DUES, label=N_("Accountant"), routes=(AccountingRoute,), load=_load_page),
+    order=50,
+)

@@ -5,13 +5,20 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import FeatureSettingsRoute, IdentitySettingsRoute, SignatoriesRoute
 from secretariat.features.association import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
 
 
 @MODELS.implement(FEATURE)
@@ -43,3 +50,82 @@ def _name_demo_signatory(demo: DemoContext) -> None:
     from secretariat.features.association.commands import SaveSignatory
 
     demo.app.association.save_signatory(SaveSignatory(name=demo.board.people[0].name, title="La coprésidente"))
+
+
+def _load_association_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.association.ui.identity_settings import IdentitySection
+
+    return IdentitySection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="association",
+        label=N_("Association"),
+        icon="building",
+        load=_load_association_section,
+        routes=(IdentitySettingsRoute,),
+    ),
+    order=10,
+)
+
+
+def _load_features_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.association.ui.feature_settings import FeaturesSection
+
+    return FeaturesSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="features",
+        label=N_("Features"),
+        icon="checkcircle",
+        load=_load_features_section,
+        routes=(FeatureSettingsRoute,),
+    ),
+    order=20,
+)
+
+
+def _load_signatories_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.association.ui.logo_and_signatory_settings import SignatoriesSection
+
+    return SignatoriesSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="signatories",
+        label=N_("Logo and signatures"),
+        icon="sign",
+        load=_load_signatories_section,
+        routes=(SignatoriesRoute,),
+    ),
+    order=30,
+)
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="show_association",
+        menu=Menu.ASSOCIATION,
+        text=N_("&Association…"),
+        route=IdentitySettingsRoute(),
+        keywords=N_("name address seat logo IBAN delays"),
+    ),
+    order=10,
+)
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="show_features",
+        menu=Menu.ASSOCIATION,
+        text=N_("&Features…"),
+        route=FeatureSettingsRoute(),
+        keywords=N_("switch on off enable hide options modules"),
+    ),
+    order=15,
+)

@@ -6,19 +6,27 @@ from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import BankLinesRoute
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS
 from secretariat.features.bank import FEATURE
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import UNDO_GUARDS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @UNDO_GUARDS.implement(FEATURE)
@@ -49,3 +57,29 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands))
+
+
+def _count_unmatched_lines(app: Application) -> int:
+    from secretariat.features.bank.service import BankService
+
+    return len(app.service(BankService).unmatched_dates())
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.bank.ui.reconciliation_view import BankView
+
+    return BankView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="bank",
+        tab=Tab.DUES,
+        label=N_("Bank"),
+        routes=(BankLinesRoute,),
+        load=_load_page,
+        count=_count_unmatched_lines,
+    ),
+    order=60,
+)

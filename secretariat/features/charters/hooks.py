@@ -5,13 +5,20 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ChartersRoute
 from secretariat.features.charters import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -35,3 +42,16 @@ def _create_demo_charters(demo: DemoContext) -> None:
     from secretariat.features.charters.demo import create_demo_charters
 
     create_demo_charters(demo.app, demo.profile, demo.today)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.charters.ui.page import ChartersPage
+
+    return ChartersPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="pledges", tab=Tab.NETWORK, label=N_("Charters"), routes=(ChartersRoute,), load=_load_page),
+    order=30,
+)

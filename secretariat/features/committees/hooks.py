@@ -6,13 +6,20 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -47,3 +54,18 @@ def _assign_demo_events(demo: DemoContext) -> None:
     from secretariat.features.committees.demo import assign_events_to_committees
 
     assign_events_to_committees(demo.app, demo.board.committees, demo.today)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.committees.ui.main_view import CommitteesView
+
+    return CommitteesView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="committees", tab=Tab.MEETINGS, label=N_("Officers and board"), routes=(CommitteesRoute,), load=_load_page
+    ),
+    order=20,
+)

@@ -1,3 +1,25 @@
 """Register what the dashboard feature contributes to the rest of the program."""
 
 from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import HomeRoute
+from secretariat.features.dashboard import FEATURE
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.dashboard.ui.page import HomePage
+
+    return HomePage
+
+
+PAGES.add(FEATURE, PageSpec(key="home", tab=Tab.HOME, label=N_("Home"), routes=(HomeRoute,), load=_load_page))

@@ -6,16 +6,24 @@ from collections.abc import Iterator, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import DuesRoute, DuesScalesRoute, LateDuesRoute, PaymentsRoute
 from secretariat.features.dues import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -80,3 +88,36 @@ def _create_demo_dues(demo: DemoContext) -> None:
 
     scale_id = create_demo_scale(demo.app, demo.profile, demo.categories, demo.today)
     create_demo_dues(demo.app, demo.random, demo.profile, scale_id, demo.today, demo.progress)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.dues.ui.page import DuesPage
+
+    return DuesPage
+
+
+def _count_debtors(app: Application) -> int:
+    return app.dues.debtor_summary()[0]
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="debts",
+        tab=Tab.DUES,
+        label=N_("To collect"),
+        routes=(LateDuesRoute,),
+        load=_load_page,
+        count=_count_debtors,
+    ),
+    order=10,
+)
+PAGES.add(FEATURE, PageSpec(key="dues", tab=Tab.DUES, label=N_("Dues"), routes=(DuesRoute,), load=_load_page), order=20)
+PAGES.add(
+    FEATURE,
+    PageSpec(key="payments", tab=Tab.DUES, label=N_("Payments"), routes=(PaymentsRoute,), load=_load_page),
+    order=30,
+)
+PAGES.add(
+    FEATURE, PageSpec(key="scale", tab=Tab.DUES, label=N_("Fees"), routes=(DuesScalesRoute,), load=_load_page), order=40
+)

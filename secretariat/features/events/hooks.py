@@ -7,19 +7,27 @@ from dataclasses import replace
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import EventSettingsRoute, EventsRoute
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
 from secretariat.features.events import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from sqlalchemy.orm import Session
 
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -72,3 +80,32 @@ def _create_demo_events(demo: DemoContext) -> None:
     from secretariat.features.events.demo.past_events import create_demo_events
 
     demo.events = create_demo_events(demo)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.events.ui.page import EventsPage
+
+    return EventsPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="events", tab=Tab.EVENTS, label=N_("Calendar"), routes=(EventsRoute,), load=_load_page),
+    order=10,
+)
+PAGES.add(FEATURE, PageSpec(key="event_list", tab=Tab.EVENTS, label=N_("List"), routes=(), load=_load_page), order=20)
+
+
+def _load_events_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.events.ui.event_settings import EventsSection
+
+    return EventsSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="events", label=N_("Events"), icon="calendar", load=_load_events_section, routes=(EventSettingsRoute,)
+    ),
+    order=70,
+)

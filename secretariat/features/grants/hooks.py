@@ -6,14 +6,22 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import GrantsRoute
 from secretariat.features.grants import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from secretariat.application import Application
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -51,3 +59,30 @@ def _create_demo_grants(demo: DemoContext) -> None:
     from secretariat.features.grants.demo import create_demo_grants
 
     create_demo_grants(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)
+
+
+def _count_near_deadlines(app: Application) -> int:
+    from secretariat.features.grants.rules import NEAR_DAYS
+    from secretariat.features.grants.service import GrantsService
+
+    return len(app.service(GrantsService).deadlines(NEAR_DAYS))
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.grants.ui.view import GrantsView
+
+    return GrantsView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="grants",
+        tab=Tab.DUES,
+        label=N_("Subsidies"),
+        routes=(GrantsRoute,),
+        load=_load_page,
+        count=_count_near_deadlines,
+    ),
+    order=80,
+)

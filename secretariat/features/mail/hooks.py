@@ -6,14 +6,35 @@ from collections.abc import Iterator, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.features.mail import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.window import (
+    DIALOGS,
+    FILE_OPENERS,
+    PAGES,
+    SETTINGS_SECTIONS,
+    DialogSpec,
+    FileOpener,
+    PageSpec,
+    SectionSpec,
+    Tab,
+)
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+    from pathlib import Path
+
+    from PySide6.QtWidgets import QWidget
+
     from secretariat.db.change_journal import RowChange
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -51,3 +72,65 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("mail",), _add_commands), order=50)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.mail.ui.page import MailPage
+
+    return MailPage
+
+
+PAGES.add(
+    FEATURE, PageSpec(key="mail", tab=Tab.MAIL, label=N_("Mailings"), routes=(MailRoute,), load=_load_page), order=10
+)
+
+
+def _load_templates_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.mail.ui.template_list import TemplateList
+
+    return TemplateList
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="templates", tab=Tab.MAIL, label=N_("Models"), routes=(TemplatesRoute,), load=_load_templates_page),
+    order=20,
+)
+
+
+def _load_composer_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.mail.ui.composer.page import MailComposerPage
+
+    return MailComposerPage
+
+
+PAGES.add(
+    FEATURE, PageSpec(key="writing", tab=None, label=N_("Write"), routes=(ComposerRoute,), load=_load_composer_page)
+)
+
+
+def _load_account_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.mail.ui.account_settings import AccountSection
+
+    return AccountSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE, SectionSpec(key="account", label=N_("Sending account"), icon="send", load=_load_account_section), order=80
+)
+
+
+def _open_account(window: QWidget, context: UiContext, _route: MailAccountRoute) -> None:
+    from secretariat.features.mail.ui.account_dialog import open_saved_account_dialog
+
+    open_saved_account_dialog(window, context)
+
+
+def _import_email(context: UiContext, file: Path) -> None:
+    from secretariat.features.mail.ui.bounce_and_unsubscribe_import import import_dropped_email
+
+    import_dropped_email(context, file)
+
+
+DIALOGS.add(FEATURE, DialogSpec(MailAccountRoute, _open_account))
+FILE_OPENERS.add(FEATURE, FileOpener((".eml", ".msg"), _import_email))

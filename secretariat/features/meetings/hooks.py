@@ -7,19 +7,46 @@ from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import (
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MeetingsRoute,
+    MinuteBookRoute,
+    StatuteSettingsRoute,
+    StatutesRoute,
+)
 from secretariat.features.dues.hookspecs import NEXT_VOTES
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import (
+    DIALOGS,
+    MENU_ENTRIES,
+    PAGES,
+    SETTINGS_SECTIONS,
+    DialogSpec,
+    Menu,
+    MenuEntry,
+    PageSpec,
+    SectionSpec,
+    Tab,
+)
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from PySide6.QtWidgets import QWidget
     from sqlalchemy.orm import Session
 
     from secretariat.db.change_journal import RowChange
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -133,3 +160,103 @@ def _create_latest_demo_meetings(demo: DemoContext) -> None:
     from secretariat.features.meetings.demo.meetings import create_latest_meetings
 
     create_latest_meetings(demo)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.meetings.ui.page import MeetingsPage
+
+    return MeetingsPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="meetings", tab=Tab.MEETINGS, label=N_("Meetings"), routes=(MeetingsRoute,), load=_load_page),
+    order=10,
+)
+
+
+def _load_decisions_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.meetings.ui.decisions_view import DecisionsView
+
+    return DecisionsView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="decisions",
+        tab=Tab.MEETINGS,
+        label=N_("Decisions"),
+        routes=(DecisionsRoute,),
+        load=_load_decisions_page,
+        help="register",
+    ),
+    order=30,
+)
+
+
+def _load_minute_book_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.meetings.ui.minute_book import MinuteBookView
+
+    return MinuteBookView
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="minute_book",
+        tab=Tab.MEETINGS,
+        label=N_("Minute book"),
+        routes=(MinuteBookRoute,),
+        load=_load_minute_book_page,
+        help="register",
+    ),
+    order=40,
+)
+
+
+def _load_live_meeting_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+
+    return LiveMeetingPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="sitting", tab=None, label=N_("Sitting"), routes=(LiveMeetingRoute,), load=_load_live_meeting_page),
+)
+
+
+def _load_statutes_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatutesSection
+
+    return StatutesSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="statutes", label=N_("Statutes"), icon="vote", load=_load_statutes_section, routes=(StatuteSettingsRoute,)
+    ),
+    order=40,
+)
+
+
+def _open_statutes(window: QWidget, context: UiContext, route: StatutesRoute) -> None:
+    from secretariat.features.meetings.ui.statutes.questionnaire_dialog import open_statutes
+
+    open_statutes(window, context, route)
+
+
+DIALOGS.add(FEATURE, DialogSpec(StatutesRoute, _open_statutes))
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="show_statutes",
+        menu=Menu.ASSOCIATION,
+        text=N_("&Statutes…"),
+        route=StatutesRoute(),
+        keywords=N_("your our rules quorum votes"),
+    ),
+    order=20,
+)

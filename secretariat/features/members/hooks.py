@@ -6,14 +6,21 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import CustomFieldsRoute
 from secretariat.features.members import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import SETTINGS_SECTIONS, SectionSpec
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
 
 
 @MODELS.implement(FEATURE)
@@ -53,3 +60,35 @@ def _create_demo_members(demo: DemoContext) -> None:
         colleges=colleges,
     )
     save_demo_members(demo.app, demo.members)
+
+
+def _load_categories_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.members.ui.category_and_college_settings import CategoriesSection
+
+    return CategoriesSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(key="categories", label=N_("Categories and colleges"), icon="tag", load=_load_categories_section),
+    order=50,
+)
+
+
+def _load_own_fields_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.members.ui.custom_field_settings import CustomFieldsSection
+
+    return CustomFieldsSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="own_fields",
+        label=N_("Fields of the association"),
+        icon="columns",
+        load=_load_own_fields_section,
+        routes=(CustomFieldsRoute,),
+    ),
+    order=60,
+)

@@ -5,12 +5,19 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import NewsletterRoute
 from secretariat.features.newsletter import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -28,3 +35,16 @@ def _create_demo_newsletter(demo: DemoContext) -> None:
     create_demo_tenders(demo.app, demo.profile, demo.today, domains)
     if demo.is_full:
         send_last_newsletter(demo.app, demo.today)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.newsletter.ui.page import NewsletterPage
+
+    return NewsletterPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="newsletter", tab=Tab.MAIL, label=N_("Newsletter"), routes=(NewsletterRoute,), load=_load_page),
+    order=30,
+)

@@ -5,12 +5,19 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import PressRoute
 from secretariat.features.press import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -33,3 +40,14 @@ def _create_demo_press(demo: DemoContext) -> None:
     from secretariat.features.press.demo import create_demo_press
 
     create_demo_press(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.press.ui.page import PressPage
+
+    return PressPage
+
+
+PAGES.add(
+    FEATURE, PageSpec(key="press", tab=Tab.MAIL, label=N_("Press"), routes=(PressRoute,), load=_load_page), order=40
+)

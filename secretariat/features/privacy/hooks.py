@@ -5,13 +5,20 @@ from __future__ import annotations
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
 from secretariat.features.privacy import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
 
 
 @MODELS.implement(FEATURE)
@@ -35,3 +42,87 @@ def _create_demo_request(demo: DemoContext) -> None:
     from secretariat.features.privacy.demo import create_demo_privacy_request
 
     create_demo_privacy_request(demo.app, demo.people[-1], demo.today)
+
+
+def _load_people_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.privacy.ui.personal_data_browser import PersonalDataBrowserSection
+
+    return PersonalDataBrowserSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="people",
+        label=N_("One person"),
+        icon="user",
+        load=_load_people_section,
+        routes=(PersonalDataRoute,),
+        heading=N_("Personal data"),
+    ),
+    order=110,
+)
+
+
+def _load_requests_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.privacy.ui.gdpr_request_register import GdprRequestsSection
+
+    return GdprRequestsSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="requests",
+        label=N_("Requests received"),
+        icon="mail",
+        load=_load_requests_section,
+        routes=(DataRequestsRoute,),
+        heading=N_("Personal data"),
+    ),
+    order=120,
+)
+
+
+def _load_lapsed_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.privacy.ui.expired_retention_list import ExpiredRetentionSection
+
+    return ExpiredRetentionSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="lapsed",
+        label=N_("List of the year"),
+        icon="list",
+        load=_load_lapsed_section,
+        routes=(PeopleToEraseRoute,),
+        heading=N_("Personal data"),
+    ),
+    order=130,
+)
+
+
+def _load_years_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.privacy.ui.retention_periods import RetentionPeriodsSection
+
+    return RetentionPeriodsSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(key="years", label=N_("How long"), icon="clock", load=_load_years_section, heading=N_("Personal data")),
+    order=140,
+)
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="show_personal_data",
+        menu=Menu.ASSOCIATION,
+        text=N_("&Personal data…"),
+        route=PersonalDataRoute(),
+        keywords=N_("GDPR privacy erase forget anonymise consent request access keeping"),
+    ),
+    order=30,
+)

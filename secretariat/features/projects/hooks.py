@@ -6,14 +6,21 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ProjectsRoute
 from secretariat.features.projects import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -51,3 +58,16 @@ def _create_demo_projects(demo: DemoContext) -> None:
     from secretariat.features.projects.demo import create_demo_projects
 
     create_demo_projects(demo.app, demo.board, demo.today, is_full_demo=demo.is_full)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.projects.ui.page import ProjectsPage
+
+    return ProjectsPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="projects", tab=Tab.NETWORK, label=N_("Projects"), routes=(ProjectsRoute,), load=_load_page),
+    order=20,
+)

@@ -6,17 +6,24 @@ from collections.abc import Collection, Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import YearReportRoute
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES
 from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit, WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.rows import Enclosure
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -54,3 +61,16 @@ def _backdate_demo_report(demo: DemoContext) -> None:
     from secretariat.features.reports.demo import backdate_approved_report
 
     backdate_approved_report(demo)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.reports.ui.page import ReportPage
+
+    return ReportPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="report", tab=Tab.MEETINGS, label=N_("Activity report"), routes=(YearReportRoute,), load=_load_page),
+    order=50,
+)

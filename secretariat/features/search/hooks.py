@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from secretariat.features.search import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.window import GLOBAL_SEARCH, GlobalSearch, SearchHost
+
+if TYPE_CHECKING:
+    from secretariat.ui.context import UiContext
 
 
 def _add_commands(commands: Any) -> None:
@@ -15,3 +19,10 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("search",), _add_commands))
+
+
+@GLOBAL_SEARCH.implement(FEATURE)
+def _build_palette(context: UiContext, host: SearchHost) -> GlobalSearch:
+    from secretariat.features.search.ui.palette import SearchPalette
+
+    return SearchPalette(context, host)

@@ -10,11 +10,10 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import MeetingsRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack, row
+from secretariat.ui.widgets.basic_controls import column, divider_line, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.record_editor import RecordEditor
@@ -45,7 +44,6 @@ class MasterDetailPage(Page):
         self.context, self.app = context, context.opened
         self.editor: RecordEditor | None = None
         self.side = Panel("surface", margins=(0,), spacing=0)
-        self.back = button(_("Meetings"), "link", icon="back", on=lambda: context.go_to(MeetingsRoute()))
 
     def build_layout(self, top: Panel, table: RowTableView, detail_widget: QWidget, *links: QPushButton) -> None:
         """Build the page layout, with ``top`` above the list and ``links`` below it."""
@@ -53,7 +51,7 @@ class MasterDetailPage(Page):
         table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         table.horizontalHeader().hide()
         foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)
-        foot.add(row(self.back, None, *links, spacing=4))
+        foot.add(row(*links, None, spacing=4))
         self.side.add(top, divider_line(), (table, 1), divider_line(), foot)
         self.side.setFixedWidth(_NARROW_WIDTH)
         self.setLayout(row(self.side, divider_line(vertical=True), (self.right, 1), spacing=0))

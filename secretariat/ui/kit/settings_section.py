@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QLineEdit, QTextEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.routes import Route
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
@@ -34,10 +35,9 @@ C = TypeVar("C")
 class SettingsSection(QWidget):
     """Show one settings page, with errors at its top. ``load`` is called each time it is shown."""
 
-    def __init__(self, context: UiContext, window: Any, title: str, text: str = "") -> None:
+    def __init__(self, context: UiContext, title: str, text: str = "") -> None:
         super().__init__()
         self.context = context
-        self.main_window = window
         self._live = LiveQuery(self, context)
         self._live.is_shown = lambda: self.isVisible() and not self._is_editing()
         self.body = Panel("surface", margins=(24, 16, 24, 20), spacing=12)
@@ -58,6 +58,16 @@ class SettingsSection(QWidget):
 
     def load(self) -> None:
         """Load and display the section's data."""
+
+    def go_to(self, route: Route) -> None:
+        """Show what a route names within the section."""
+
+    def activate(self) -> None:
+        """React to a click on the section's entry. By default, the focus stays in the list of sections."""
+
+    def on_escape(self) -> bool:
+        """Handle Escape; return True if handled, or False to let the dialog close."""
+        return False
 
     def take_focus(self) -> None:
         """Focus the section's first control."""
@@ -130,8 +140,8 @@ class SettingsSection(QWidget):
 class FormSection(SettingsSection):
     """Show a section made of one form. Subclasses define ``build_command`` and ``execute_command``."""
 
-    def __init__(self, context: UiContext, window: Any, title: str, text: str = "") -> None:
-        super().__init__(context, window, title, text)
+    def __init__(self, context: UiContext, title: str, text: str = "") -> None:
+        super().__init__(context, title, text)
         self.form = FormWidget()
         self.body.add((self.form, 1))
         self.record = button(_("Save"), "primary", on=self.save)

@@ -16,7 +16,9 @@ from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.hookspecs.window import FILE_OPENERS
 from secretariat.ui.actions import act
 from secretariat.ui.shell.association_summary_loader import (
     OpenedAssociation,
@@ -146,19 +148,18 @@ class AssociationOpener(QObject):
             self.open_or_import(file)
 
     def open_or_import(self, file: Path) -> None:
-        """Handle a file by its type: open an association, read a bounce e-mail or import a member list.
+        """Handle a file by its type: open an association, pass it to a feature, or import a member list.
 
         If no association is open, one is created for the member list.
         """
-        suffix = file.suffix.casefold()
+        context, suffix = self._window.context, file.suffix.casefold()
+        openers = [opener for opener in FILE_OPENERS.enabled(context.features) if suffix in opener.suffixes]
         if suffix == SUFFIX:
             self.open_target(str(file))
-        elif self._window.context.app is not None and suffix in (".eml", ".msg"):
-            from secretariat.features.mail.ui.bounce_and_unsubscribe_import import import_dropped_email
-
-            import_dropped_email(self._window.context, file)
-        elif self._window.context.app is not None:
-            self._window.import_members(file)
+        elif context.app is not None and openers:
+            openers[0].open(context, file)
+        elif context.app is not None:
+            context.go_to(MembersImportRoute(file))
         elif f"*{suffix}" in MEMBER_LIST_PATTERNS.split() or suffix in _RARE_LIST_SUFFIXES:
             self.create_association(file)
         else:
@@ -287,26 +288,25 @@ class AssociationOpener(QObject):
         act(window.context, work, on_done=on_done, title=_("Restoring"), owner=self)
 
     def refresh_header(self) -> None:
-        """Reload the association's name, time zone and current year, and update the header."""
+        """Reload the association's name, time zone, current year and features, and update the window."""
         window, app = self._window, self._window.context.app
         if app is None:
             return
 
         def on_done(opened: OpenedAssociation) -> None:
-            window.context.zone = opened.zone
-            window.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
+            if window.context.app is app:
+                window.show_summary(opened)
 
         act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
 
-    def rebuild_pages(self, app: Application, tab: str) -> None:
+    def rebuild_pages(self, app: Application, page_key: str) -> None:
         """Rebuild the pages of an open association, after a change of language."""
         window = self._window
 
         def on_done(opened: OpenedAssociation) -> None:
-            window.context.zone = opened.zone
-            window.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
-            if tab:
-                window.show_tab(tab)
+            window.show_opened(opened)
+            if page_key:
+                window.show_page(page_key)
 
         act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
 
@@ -357,15 +357,14 @@ class AssociationOpener(QObject):
         previous = window.context.app
         if previous is not None and previous is not opened.app:
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
-        window.context.zone = opened.zone
-        window.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
+        window.show_opened(opened)
         self._show_file_warning(opened)
         source, self._source = self._source, None
         is_new, self._is_new = self._is_new, False
         if source is not None:
-            window.import_members(source)
+            window.go_to(MembersImportRoute(source))
         elif is_new:
-            window.show_statutes()
+            window.go_to(StatutesRoute())
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""

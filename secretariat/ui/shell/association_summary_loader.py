@@ -1,4 +1,4 @@
-"""Load the name, year and time zone of a newly opened association, before it is shown."""
+"""Load the name, year, time zone and features of a newly opened association, before it is shown."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _
-from secretariat.ui.shell.page_registry import preload_dashboard_modules
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -22,13 +21,13 @@ class OpenedAssociation:
     name: str
     year: str
     zone: ZoneInfo
+    features: frozenset[str]
     is_demonstration: bool
     location_warning: str = ""
 
 
 def load_association_summary(app: Application) -> OpenedAssociation:
     """Load the association's data for the window's header. Call it in the database thread."""
-    preload_dashboard_modules()
     detail = app.association.detail()
     period = app.association.period()
     return OpenedAssociation(
@@ -36,6 +35,7 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         name=detail.short_name or detail.name,
         year=_("Year {year}", year=period.label),
         zone=ZoneInfo(detail.time_zone),
+        features=app.enabled_features,
         is_demonstration=detail.is_demonstration,
         location_warning=format_file_location_warning(app.store.file),
     )

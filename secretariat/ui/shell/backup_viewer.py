@@ -54,7 +54,7 @@ def open_backup_viewer(
     viewer.show_banner(banner)
     restore_window_geometry(viewer, encode_window_geometry(window))
     viewer.show()
-    viewer.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
+    viewer.show_opened(opened)
     viewers: list[Any] = window.looks
     viewers.append(viewer)
     viewer.destroyed.connect(lambda: viewers.remove(viewer) if viewer in viewers else None)

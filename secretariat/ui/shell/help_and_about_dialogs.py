@@ -8,11 +8,12 @@ from typing import Any
 
 from PySide6.QtCore import QSize, QUrl, Signal, qVersion
 from PySide6.QtGui import QGuiApplication, QTextBlock, QTextBlockFormat, QTextCharFormat, QTextCursor
-from PySide6.QtWidgets import QButtonGroup, QPlainTextEdit, QPushButton, QTextBrowser
+from PySide6.QtWidgets import QButtonGroup, QPlainTextEdit, QPushButton, QTextBrowser, QWidget
 
 from secretariat import __version__
 from secretariat.core.i18n import N_, _, get_language
 from secretariat.core.resources import resource_path
+from secretariat.hookspecs.window import PageSpec
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -157,14 +158,13 @@ def read_help_page(page: str, language_code: str = "") -> str:
     return ""
 
 
-def open_help(window: Any, context: UiContext, screen: str) -> HelpDialog:
-    """Show a screen's help page, reusing the help dialog if it is open."""
-    for existing in window.findChildren(HelpDialog):
-        if existing.isVisible():
-            existing.select_page(screen)
-            return existing
-    dialog = HelpDialog(window, screen)
+def open_help(window: QWidget, context: UiContext, page: PageSpec | None) -> HelpDialog:
+    """Open the help at the passage about a page, or at the first steps."""
+    dialog = HelpDialog(window, (page.tab or "") if page else "welcome")
     dialog.open()
+    if page is not None:
+        dialog.select_page(page.help or page.key)
+        dialog.reader.scroll_to_heading(_(page.label))
     return dialog
 
 

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtCore import QEvent, Qt, QTimer
+from PySide6.QtCore import QEvent, QKeyCombination, Qt, QTimer
 from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
+from shiboken6 import isValid
 
-from secretariat.core.i18n import _, set_language
+from secretariat.core.i18n import _, list_languages, set_language
 from secretariat.core.workstation_settings import Settings
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
-from secretariat.ui.page_base import Page
 from secretariat.ui.shell.loading_page import LoadingPage
-from secretariat.ui.shell.main_window_dialog_and_theme_actions import WindowDialogsMixin
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
 from secretariat.ui.shell.window_undo_and_polling import WindowChangesMixin
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
@@ -25,14 +25,20 @@ from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.routes import Route
+    from secretariat.hookspecs.window import Menu, SearchHost
     from secretariat.ui.background_jobs import Job
+    from secretariat.ui.shell.association_summary_loader import OpenedAssociation
+    from secretariat.ui.shell.main_window_menus import MenuAction
+    from secretariat.ui.shell.settings.dialog import SettingsDialog
     from secretariat.ui.theme import Theme
 
 MIN_WINDOW_SIZE = (900, 500)
 POLL_INTERVAL_MS = 3_000
+_IMPORT_SHORTCUT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
 
 
-class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChangesMixin, ScanHandler):
+class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler):
     """Show the header, pages and notices. The functions that open and create associations run in a worker.
 
     :meth:`show_loading_page` shows an empty window at once. :meth:`build` creates the rest, which takes longer than the
@@ -52,8 +58,9 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self.settings = settings
         self.theme = theme
         self._openers = (open_association, new_association)
-        self._pages: dict[str, Page] = {}
-        self._tab = ""
+        self._specs, self._pages, self._outdated_pages = {}, {}, set()
+        self._subtab_rows, self._last_page_keys = {}, {}
+        self._settings_dialog: SettingsDialog | None = None
         self._day: date | None = None
         self._is_built = False
         self._is_closing = False
@@ -117,14 +124,15 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         header.undo_pressed.connect(self.undo)
         header.settings_pressed.connect(self.show_settings)
         header.menus_pressed.connect(self.toggle_menu_bar)
-        header.association_pressed.connect(self.show_association)
+        header.association_pressed.connect(lambda: self.show_settings("association"))
+        header.help_pressed.connect(self.show_help)
         header.actor_pressed.connect(self.show_settings)
-        header.notices_pressed.connect(self.show_history)
+        header.notices_pressed.connect(lambda: self.show_settings("history"))
         header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
         self.menus = Menus(self)
         self.menuBar().hide()
-        self.menus.enable(has_association=False)
+        self._fill_menus()
 
     # The association
 
@@ -149,11 +157,12 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self.menus.enable(has_association=False)
         self.menus.show_recent(self.settings.recent_files, self.open_target)
 
-    def show_opened(self, app: Application, name: str, year: str, *, is_demonstration: bool) -> None:
+    def show_opened(self, opened: OpenedAssociation) -> None:
         """Switch the window to a newly opened association and show its dashboard."""
         from secretariat.ui.form_drafts import drafts_file
-        from secretariat.ui.shell.page_registry import preload_pages
+        from secretariat.ui.shell.tabs import preload_pages
 
+        app = opened.app
         self._save_drafts()
         if self.context.app is not None:
             # it concerns the previous file, but its action would affect this one
@@ -165,16 +174,25 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self.header.show()
         self._rule.show()
         self._day = None
-        self.header.show_association(name, year, is_demonstration=is_demonstration)
-        mark = " (" + _("Demonstration") + ")" if is_demonstration else ""
-        self.setWindowTitle(f"{name}{mark} — Secrétariat")
+        self._use_features(opened.features)
+        self._fill_menus()
+        self.show_summary(opened)
+        mark = " (" + _("Demonstration") + ")" if opened.is_demonstration else ""
+        self.setWindowTitle(f"{opened.name}{mark} — Secrétariat")
         self.settings.remember_file(app.store.target)
         self.settings.save()
-        self.menus.enable(has_association=True)
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
         self.context.runner.call_when_database_idle(self.context.mail_sender.start)
+
+    def show_summary(self, opened: OpenedAssociation) -> None:
+        """Follow the open association's name, year, time zone and features."""
+        self.context.zone = opened.zone
+        self.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
+        if opened.features != self.context.features:
+            self._use_features(opened.features)
+            self._fill_menus()
 
     def handle_scan(self, code: str) -> bool:
         """Warn that a barcode scan was not handled, and explain where scans are accepted."""
@@ -199,13 +217,217 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
     def close_association(self) -> None:
         self.opening.close_current(then=self.show_welcome)
 
-    def import_members(self, source: Path | None = None, payers: tuple[str, ...] = ()) -> None:
-        """Open the member import dialog, optionally with a file already chosen."""
+    # Routes and dialogs
+
+    def go_to(self, route: Route) -> None:
+        """Navigate to a route, showing its page or dialog. If its feature is switched off, say so instead."""
+        from secretariat.core.routes import DeleteDemonstrationRoute, PreviousPageRoute, ReopenFileRoute, WindowRoute
+
         if self.context.app is None:
             return
-        from secretariat.features.member_directory.ui.import_wizard import open_member_import
+        match route:
+            case PreviousPageRoute():
+                self.show_previous_page()
+            case ReopenFileRoute():
+                self.open_target(self.context.app.store.target)
+            case DeleteDemonstrationRoute():
+                from secretariat.ui.shell.delete_demo import delete_demonstration
 
-        open_member_import(self, self.context, source, payers)
+                if delete_demonstration(self, self.context):
+                    self._close_settings()
+            case WindowRoute():
+                self._open_dialog(route)
+            case _:
+                self._close_settings()
+                self._go_to_page(route)
+
+    def _open_dialog(self, route: Route) -> None:
+        from secretariat.hookspecs.window import DIALOGS
+
+        for dialog in DIALOGS.enabled(self.context.features):
+            if isinstance(route, dialog.route):
+                dialog.open(self, self.context, route)
+                return
+        from secretariat.ui.shell.settings.dialog import list_sections
+
+        for section in list_sections(self, self.context):
+            if isinstance(route, section.routes):
+                self.show_settings(section.key).section(section.key).go_to(route)
+                return
+        self._report_feature_off()
+
+    def show_settings(self, section: str = "seat") -> SettingsDialog:
+        """Open the settings at a section, reusing the dialog if it is already open."""
+        from secretariat.ui.shell.settings.dialog import SettingsDialog
+
+        if self._settings_dialog is not None and isValid(self._settings_dialog) and self._settings_dialog.isVisible():
+            self._settings_dialog.choose(section)
+        else:
+            self._settings_dialog = SettingsDialog(self, self.context, section)
+            self._settings_dialog.open()
+        return self._settings_dialog
+
+    def _close_settings(self) -> None:
+        dialog, self._settings_dialog = self._settings_dialog, None
+        if dialog is not None and isValid(dialog) and dialog.isVisible():
+            dialog.accept()
+
+    def show_help(self) -> None:
+        """Open the help at the section about the current page."""
+        from secretariat.ui.shell.help_and_about_dialogs import open_help
+
+        open_help(self, self.context, self._specs.get(self.page_key))
+
+    def show_about(self) -> None:
+        from secretariat.ui.shell.help_and_about_dialogs import open_about
+
+        open_about(self, self.context)
+
+    def _build_search_host(self) -> SearchHost:
+        from secretariat.hookspecs.window import SearchHost
+
+        return SearchHost(
+            window=self,
+            pages=self.stack,
+            field=self.header.search,
+            get_current_page=self.current_page,
+            list_menu_commands=self.menus.list_commands,
+        )
+
+    # Menus
+
+    def _fill_menus(self) -> None:
+        from secretariat.hookspecs.window import Menu, Tab
+        from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice
+        from secretariat.ui.shell.tabs import TAB_LABELS_AND_ICONS, list_tabs
+
+        anytime = partial(MenuAction, needs_association=False)
+        file_menu = (
+            anytime("create_association", _("&New association…"), self.create_association, ("Ctrl+Shift+N",)),
+            anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
+            self.menus.recent,
+            None,
+            *self._list_feature_actions(Menu.FILE),
+            MenuAction(
+                "export_list",
+                _("&Export the list shown…"),
+                self.export_list,
+                ("Ctrl+E",),
+                _("excel spreadsheet csv file save as"),
+            ),
+            MenuAction(
+                "export_records",
+                _("Export whole &records…"),
+                self.export_records,
+                ("Ctrl+Shift+E",),
+                _("mail merge addresses contacts word excel"),
+            ),
+            MenuAction("print_list", _("&Print the list shown…"), self.print_list, ("Ctrl+P",), _("paper pdf")),
+            None,
+            MenuAction(
+                "show_backups",
+                _("&Backups…"),
+                partial(self.show_settings, "backups"),
+                keywords=_("copy save restore stick safety file"),
+            ),
+            MenuAction("close_association", _("&Close the association"), self.close_association, ("Ctrl+W",)),
+            None,
+            anytime("close", _("&Quit"), self.close, ("Ctrl+Q",)),
+        )
+        edit_menu = (
+            MenuAction("undo", _("&Undo"), self.undo, ("Ctrl+Z",), shown_by="show_history"),
+            MenuAction("redo", _("&Redo"), self.redo, ("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
+            None,
+            MenuAction("new_record", _("&New"), self.new_record, ("Ctrl+N",)),
+            MenuAction("edit_record", _("&Edit the record"), self.edit_record, ("F2",)),
+            MenuAction(
+                "repeat_record",
+                _("&Do events again…"),
+                self.repeat_record,
+                ("Ctrl+D",),
+                _("copy duplicate repeat series season programme year"),
+            ),
+            MenuAction("note_call", _("Note a &call"), self.note_call, ("Ctrl+J",), _("telephone note call back")),
+            None,
+            MenuAction("find_here", _("&Find in this screen"), self.find_here, ("Ctrl+F", "F3")),
+            MenuAction("find_everywhere", _("Find &everywhere"), self.find_everywhere, ("Ctrl+K",)),
+        )
+        tabs = list_tabs(self.context.features)
+        schemes = (("system", _("As the &system")), ("light", _("&Light")), ("dark", _("&Dark")))
+        sizes = ((100, _("&Normal")), (112, _("&Large (112 %)")), (125, _("&Very large (125 %)")))
+        languages = [(code, f"&{name}") for code, name in list_languages().items()]
+        view_menu = (
+            *(
+                MenuAction(
+                    f"tab:{tab}",
+                    f"&{number} {_(TAB_LABELS_AND_ICONS[tab][0])}",
+                    partial(self.show_tab, tab),
+                    (f"Ctrl+{number}",),
+                )
+                for number, tab in enumerate(Tab, start=1)
+                if tab in tabs
+            ),
+            MenuAction("next_part", _("&Next part of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
+            MenuAction(
+                "previous_part", _("&Previous part of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
+            ),
+            None,
+            MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
+            MenuAction("next_area", _("Next &area"), self.next_area, ("F6",)),
+            MenuAction("previous_area", _("Pre&vious area"), self.previous_area, ("Shift+F6",)),
+            None,
+            MenuChoice(_("&Theme"), schemes, self.settings.theme, self.choose_theme),
+            MenuChoice(_("Te&xt size"), sizes, self.settings.text_size, self.choose_text_size),
+            MenuChoice(_("Lan&guage"), languages, self.settings.language, self.choose_language),
+        )
+        association_menu = (
+            *self._list_feature_actions(Menu.ASSOCIATION),
+            None,
+            MenuAction(
+                "show_history",
+                _("&History…"),
+                partial(self.show_settings, "history"),
+                ("Ctrl+H",),
+                _("journal changes who"),
+            ),
+            anytime(
+                "show_settings",
+                _("Se&ttings…"),
+                self.show_settings,
+                ("Ctrl+,",),
+                _("options preferences letters colours"),
+            ),
+        )
+        help_menu = (
+            anytime("show_help", _("&Help on this screen"), self.show_help, ("F1",), _("manual how question")),
+            anytime("show_about", _("A&bout Secrétariat"), self.show_about),
+        )
+        self.menus.fill(
+            [
+                (_("&File"), file_menu),
+                (_("&Edit"), edit_menu),
+                (_("&View"), view_menu),
+                (_("&Association"), association_menu),
+                (_("&Help"), help_menu),
+            ]
+        )
+        self.menus.enable(has_association=self.context.app is not None)
+
+    def _list_feature_actions(self, menu: Menu) -> list[MenuAction]:
+        from secretariat.hookspecs.window import MENU_ENTRIES
+        from secretariat.ui.shell.main_window_menus import MenuAction
+
+        return [
+            MenuAction(
+                entry.name,
+                _(entry.text),
+                partial(self.go_to, entry.route),
+                entry.keys,
+                entry.keywords and _(entry.keywords),
+            )
+            for entry in MENU_ENTRIES.enabled(self.context.features)
+            if entry.menu is menu
+        ]
 
     # Appearance and language
 
@@ -217,7 +439,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
 
         set_language(code)
         install_translator()
-        app, tab = self.context.app, self._tab
+        app, page_key = self.context.app, self.page_key
         self._destroy_pages()
         self.overlay.notice.hide()
         for action in self.actions():
@@ -225,7 +447,19 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self._build()
         self.show_welcome()
         if app is not None:
-            self.opening.rebuild_pages(app, tab)
+            self.opening.rebuild_pages(app, page_key)
+
+    def choose_theme(self, scheme: str) -> None:
+        """Apply a colour scheme and save it in the settings."""
+        self.settings.theme = scheme
+        self.theme.choose(scheme=scheme)
+        self.settings.save()
+
+    def choose_text_size(self, size: int) -> None:
+        """Apply a text size and save it in the settings."""
+        self.settings.text_size = size
+        self.theme.choose(text_size=size)
+        self.settings.save()
 
     def show_actor(self) -> None:
         """Refresh the current user's name in the header."""
@@ -278,9 +512,19 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
             if event.matches(QKeySequence.StandardKey.Italic) and isinstance(self.focusWidget(), QTextEdit):
                 event.accept()  # in a text editor, Ctrl+I means italic, not import
                 return True
+            if self._find_page_import(event) is not None:
+                event.accept()
+                return True
         elif event.type() == QEvent.Type.Show:
             self.windowHandle().installEventFilter(self._tab_key)
         return super().event(event)
+
+    def _find_page_import(self, event: QKeyEvent) -> Callable[[], object] | None:
+        """Return the current page's own import if the key is Ctrl+I and the file can be changed."""
+        app = self.context.app if self.page_key else None
+        if app is None or app.store.is_read_only or event.keyCombination() != _IMPORT_SHORTCUT:
+            return None
+        return self.current_page().get_import_handler()
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
         """Follow the program's tab stops after a real Tab press, otherwise Qt's focus order."""
@@ -304,14 +548,16 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         """Stop a job, dismiss or step back on Escape, and click a focused navigation button on Enter."""
         if not self._is_built:
             super().keyPressEvent(event)
+        elif (start_import := self._find_page_import(event)) is not None:
+            if not event.isAutoRepeat():
+                start_import()
         elif event.key() == Qt.Key.Key_Escape:
             if self.overlay.jobs.stop():
                 return
             if self.menuBar().isVisible():
                 self.menuBar().hide()
             elif self.header.search.hasFocus():
-                self.current_page().setFocus()
-                self.current_page().activate()
+                self._activate_page()
             elif self.overlay.notice.isVisible():
                 self.overlay.notice.dismiss()
             else:

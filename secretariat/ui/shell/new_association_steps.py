@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -13,11 +12,17 @@ from secretariat.application.initial_setup import CURRENCIES
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_rna
 from secretariat.core.money import get_currency
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement
-from secretariat.features.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, MembershipYearKind, Territory
+from secretariat.features.association.rules import (
+    CURRENCY_LABELS,
+    TERRITORY_LABELS,
+    YEAR_KIND_LABELS,
+    MembershipYearKind,
+    Territory,
+)
 from secretariat.ui.context import UiContext
 from secretariat.ui.shell.unsafe_database_location_banner import (
     SUFFIX,
@@ -30,7 +35,6 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Enum
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
-CURRENCY_LABELS = (("EUR", N_("Euro")), ("XPF", N_("CFP franc")))
 _MONTHS = tuple(range(1, 13))
 
 
@@ -102,7 +106,7 @@ class YearStep(FormWidget):
     def __init__(self) -> None:
         super().__init__()
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
-        self.month = ComboField([(month, month_name(month)) for month in _MONTHS])
+        self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in _MONTHS])
         self.amount = MoneyEdit()
         self.add("year_kind", _("Membership year"), self.kind, 6)
         self.add("year_start_month", _("It begins in"), self.month, 6)
@@ -219,11 +223,6 @@ class PathField(QWidget):
 
     def set_value(self, value: Any) -> None:
         self.edit.setText(str(value or ""))
-
-
-def month_name(month: int) -> str:
-    """Return the localised name of a month from 1 to 12, such as « septembre »."""
-    return locale_formatting.format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]
 
 
 def _make_validator(check: Any) -> Any:

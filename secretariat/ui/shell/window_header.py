@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.hookspecs.window import Tab
 from secretariat.ui import theme
 from secretariat.ui.icons import set_icon
 from secretariat.ui.shell.loading_page import HEADER_HEIGHT, draw_app_logo
-from secretariat.ui.shell.page_registry import TABS
+from secretariat.ui.shell.tabs import TAB_LABELS_AND_ICONS
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -49,6 +52,7 @@ class WindowHeader(QFrame):
     undo_pressed = Signal()
     notices_pressed = Signal()
     settings_pressed = Signal()
+    help_pressed = Signal()
     actor_pressed = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -85,16 +89,17 @@ class WindowHeader(QFrame):
         fill_layout(layout, self._demonstration, 12)
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
-        for index, tab in enumerate(TABS, start=1):
-            button = QPushButton(_(tab.label).replace("&", "&&"))
+        for index, tab in enumerate(Tab, start=1):
+            title, icon = TAB_LABELS_AND_ICONS[tab]
+            button = QPushButton(_(title).replace("&", "&&"))
             set_prop(button, kind="tab")
             button.setCheckable(True)
-            button.setAccessibleName(_(tab.label))
-            button.setToolTip(f"{_(tab.label)} (Ctrl {index})")
-            set_icon(button, tab.icon, "text2", 18, on_token="accent_text")
-            button.clicked.connect(lambda _checked=False, key=tab.key: self.tab_chosen.emit(key))
+            button.setAccessibleName(_(title))
+            button.setToolTip(f"{_(title)} (Ctrl {index})")
+            set_icon(button, icon, "text2", 18, on_token="accent_text")
+            button.clicked.connect(lambda _checked=False, key=tab: self.tab_chosen.emit(key))
             self._group.addButton(button)
-            self._tabs[tab.key] = button
+            self._tabs[tab] = button
             layout.addWidget(button)
         layout.addStretch(1)
         self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, widths=(150, 232))
@@ -109,11 +114,12 @@ class WindowHeader(QFrame):
         self.undo = icon_button("undo", _("Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
         self.notices = icon_button("bell", _("Notices"), on=self.notices_pressed.emit)
         self.settings = icon_button("settings", _("Settings"), on=self.settings_pressed.emit, key="Ctrl+,")
-        for tool_button in (self.undo, self.notices, self.settings):
+        self.help = icon_button("help", _("Help"), on=self.help_pressed.emit, key="F1")
+        for tool_button in (self.undo, self.notices, self.settings, self.help):
             layout.addWidget(tool_button)
         layout.addSpacing(8)
         self._avatar = Avatar("", 28)
-        self._actor = QPushButton()
+        self._actor = self.last_control = QPushButton()
         set_prop(self._actor, kind="bare", round=True)
         set_layout_spacing(QHBoxLayout(self._actor), 1, spacing=0).addWidget(self._avatar)
         self._actor.clicked.connect(self.actor_pressed)
@@ -140,6 +146,12 @@ class WindowHeader(QFrame):
         tooltip = _("You are {name}", name=name) if name else _("Say who you are")
         self._actor.setToolTip(tooltip)
         self._actor.setAccessibleName(tooltip)
+
+    def set_tabs(self, tabs: Collection[Tab]) -> None:
+        """Show these tabs and hide the others."""
+        for tab in Tab:
+            self._tabs[tab].setHidden(tab not in tabs)
+        self._fit()
 
     def show_tab(self, key: str) -> None:
         """Mark a tab as the current one."""
@@ -176,8 +188,8 @@ class WindowHeader(QFrame):
         for has_search, has_labels in ((True, True), (False, True), (False, False)):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
-            for tab in TABS:
-                self._tabs[tab.key].setText(_(tab.label).replace("&", "&&") if has_labels else "")
+            for tab, (title, _icon) in TAB_LABELS_AND_ICONS.items():
+                self._tabs[tab].setText(_(title).replace("&", "&&") if has_labels else "")
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QApplication, QStackedWidget, QWidget
+from PySide6.QtWidgets import QApplication, QDialog, QLineEdit, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.ui.page_base import Page
 
 if TYPE_CHECKING:  # routes and tabs are imported once the window is painted
-    from secretariat.core.routes import Route, WindowRoute
+    from secretariat.core.routes import Route
     from secretariat.core.workstation_settings import Settings
-    from secretariat.features.search.ui.palette import SearchPalette
+    from secretariat.hookspecs.window import GlobalSearch, PageSpec, SearchHost
     from secretariat.ui.context import UiContext
     from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
     from secretariat.ui.shell.window_header import WindowHeader
+    from secretariat.ui.widgets.subtabs import SubTabs
 
 
 class WindowPagesMixin:
@@ -29,69 +30,174 @@ class WindowPagesMixin:
     overlay: NoticeOverlay
     stack: QStackedWidget
     _rule: QWidget
-    _pages: dict[str, Page]
-    _tab: str
-    open_global_route: Callable[[WindowRoute], None]
+    _central_layout: QVBoxLayout
     _watch: QTimer
-    search_palette: SearchPalette | None = None
-    _previous_tab = "home"  # the tab that a page with its own frame was opened from
+    _build_search_host: Callable[[], SearchHost]
+    _specs: dict[str, PageSpec]  # the pages of the features in use
+    _pages: dict[str, Page]  # a page with several sub-tabs appears under each of their keys
+    _outdated_pages: set[Page]  # built before a feature was switched, and kept for their typed input
+    _subtab_rows: dict[str, SubTabs]  # by tab
+    _last_page_keys: dict[str, str]  # by tab
+    page_key = ""  # of the page shown; empty while no association is open
+    subtabs: SubTabs | None = None  # the row shown
+    search_palette: GlobalSearch | None = None
+    _previous_page_key = "home"  # the page that a page with its own frame was opened from
 
-    def show_tab(self, key: str) -> None:
-        """Show the page with this key, building it on its first visit."""
-        from secretariat.ui.shell.page_registry import get_page_spec
+    def show_tab(self, tab: str) -> None:
+        """Show the page last visited in a tab, or else its first page."""
+        keys = [spec.key for spec in self._specs.values() if spec.tab == tab]
+        if keys:
+            last = self._last_page_keys.get(tab)
+            self._show_page(last if last in keys else keys[0])
 
+    def show_page(self, key: str) -> None:
+        """Show the page with this key and focus it."""
+        self._choose_subtab(key)
+        self._activate_page()
+
+    def _choose_subtab(self, key: str) -> None:
+        if self.context.app is not None:
+            self.page(key).show_subtab(key)
+            self._show_page(key, should_focus=False)
+
+    def _activate_page(self) -> None:
+        self.current_page().setFocus()
+        self.current_page().activate()
+
+    def _show_page(self, key: str, *, should_focus: bool = True) -> None:
+        """Show a page, at the sub-tab where it was left if it has several."""
         if self.context.app is None:
             return
         page = self.page(key)
-        if page.has_own_frame and self._tab and not self.page(self._tab).has_own_frame:
-            self._previous_tab = self._tab
-            page.set_origin_label(_(get_page_spec(self._previous_tab).label))
-        self._tab = key
-        if not page.has_own_frame:
-            self.header.show_tab(get_page_spec(key).parent_tab or key)
-        self.header.setHidden(page.has_own_frame)
-        self._rule.setHidden(page.has_own_frame)
+        previous = self._specs.get(self.page_key)
+        if self._specs[key].tab is None and previous is not None and previous.tab is not None:
+            self._previous_page_key = previous.key
+            page.set_origin_label(_(previous.label))
+        self._show_tabs_of(self._specs[page.subtab or key])
         self.stack.setCurrentWidget(page)
-        page.activate()
+        if should_focus:
+            page.activate()
         self._watch.start()
+
+    def _show_tabs_of(self, spec: PageSpec) -> None:
+        """Make a page the current one in the header and in the row of sub-tabs."""
+        self.page_key = spec.key
+        self.header.setHidden(spec.tab is None)
+        self._rule.setHidden(spec.tab is None)
+        subtabs = None
+        if spec.tab is not None:
+            self._last_page_keys[spec.tab] = spec.key
+            self.header.show_tab(spec.tab)
+            subtabs = self._get_subtab_row(spec.tab)
+        if self.subtabs is not None and self.subtabs is not subtabs:
+            self.subtabs.hide()
+        self.subtabs = subtabs
+        if subtabs is not None:
+            subtabs.mark(spec.key)
+            subtabs.show()
+
+    def _get_subtab_row(self, tab: str) -> SubTabs | None:
+        """Return a tab's row of sub-tabs, building it if needed, or None if the tab has a single page."""
+        from secretariat.ui.shell.tabs import build_subtabs
+
+        specs = [spec for spec in self._specs.values() if spec.tab == tab]
+        if len(specs) > 1 and tab not in self._subtab_rows:
+            subtabs = self._subtab_rows[tab] = build_subtabs(self.context, specs)
+            subtabs.chosen.connect(self._choose_subtab)
+            subtabs.activated.connect(self._activate_page)  # arrow keys keep the focus in the row
+            self._central_layout.insertWidget(self._central_layout.indexOf(self.stack), subtabs)
+            QWidget.setTabOrder(self.header.last_control, subtabs.buttons[0])
+            for before, after in zip(subtabs.buttons, subtabs.buttons[1:], strict=False):
+                QWidget.setTabOrder(before, after)
+        return self._subtab_rows.get(tab)
+
+    def _follow_subtab(self) -> None:
+        page = self.current_page()
+        if page.subtab in self._specs:
+            self._show_tabs_of(self._specs[page.subtab])
 
     def show_previous_page(self) -> None:
         """Return from a page without tabs to the page that it was opened from."""
-        self.show_tab(self._previous_tab)
+        self._show_page(self._previous_page_key if self._previous_page_key in self._specs else "home")
 
     def page(self, key: str) -> Page:
         """Return the page with this key, building it if needed."""
-        from secretariat.ui.shell.page_registry import get_page_spec
-
         page = self._pages.get(key)
-        if page is None:
-            page = self._pages[key] = get_page_spec(key).load()(self.context)
+        if page in self._outdated_pages and page is not self.stack.currentWidget() and not _holds_typed_input(page):
+            self._close_page(page)
+        if key not in self._pages:
+            load = self._specs[key].load
+            page = load()(self.context)
+            page.subtab_changed.connect(self._follow_subtab)
+            self._pages |= {spec.key: page for spec in self._specs.values() if spec.load is load}
             self.stack.addWidget(page)
-        return page
+        return self._pages[key]
+
+    def _use_features(self, features: frozenset[str]) -> None:
+        """Offer the tabs and pages of these features, closing the pages built for others.
+
+        A page that holds typed input stays as it is until a later visit, unless its own feature is now off.
+        """
+        from secretariat.hookspecs.window import PAGES
+        from secretariat.ui.shell.tabs import list_tabs
+
+        shown, subtab = self._specs.get(self.page_key), self.page_key
+        self.context.features = features
+        self._specs = {spec.key: spec for spec in PAGES.enabled(features)}
+        self.header.set_tabs(list_tabs(features))
+        self._destroy_search_and_subtabs()
+        if shown is None:
+            return
+        for page, key in {page: key for key, page in self._pages.items()}.items():
+            if key in self._specs and _holds_typed_input(page):
+                self._outdated_pages.add(page)
+            else:
+                self._close_page(page)
+        if subtab not in self._specs:
+            self.show_tab(shown.tab if shown.tab in list_tabs(features) else "home")
+        elif subtab in self._pages:
+            self._show_page(subtab, should_focus=False)
+        else:
+            self.show_page(subtab)
+
+    def _close_page(self, page: Page) -> None:
+        _save_page_drafts(page)
+        page.save_state()
+        self._pages = {key: other for key, other in self._pages.items() if other is not page}
+        self._outdated_pages.discard(page)
+        self.stack.removeWidget(page)
+        page.deleteLater()
 
     def current_page(self) -> Page:
         page = self.stack.currentWidget()
         assert isinstance(page, Page)
         return page
 
-    def go_to(self, route: Route) -> None:
-        """Navigate to a route, showing its page or dialog."""
-        from secretariat.core.routes import WindowRoute
-        from secretariat.ui.shell.page_registry import get_page_spec_for_route
+    def _go_to_page(self, route: Route) -> None:
+        from secretariat.hookspecs.window import find_page
 
-        if isinstance(route, WindowRoute):
-            self.open_global_route(route)
-            return
-        tab = get_page_spec_for_route(route)
-        self.show_tab(tab.key)
-        if self.context.app is not None:
-            self.page(tab.key).go_to(route)
+        spec = find_page(route, self.context.features)
+        if spec is None:
+            self._report_feature_off()
+        elif self.context.app is not None:
+            self._show_page(spec.key)
+            self.page(spec.key).go_to(route)
+
+    def _report_feature_off(self) -> None:
+        from secretariat.core.routes import FeatureSettingsRoute
+
+        self.context.notify(
+            _("This feature is switched off."),
+            kind="refused",
+            action=_("See the features"),
+            on_action=lambda: self.context.go_to(FeatureSettingsRoute()),
+        )
 
     def close_pages(self) -> None:
         """Save the drafts and column settings of all pages, then destroy the pages."""
         self._save_drafts()
         self.overlay.notice.dismiss()
-        for page in self._pages.values():
+        for page in dict.fromkeys(self._pages.values()):
             page.save_state()
         self.settings.save()
         self._destroy_pages()
@@ -104,24 +210,26 @@ class WindowPagesMixin:
         self.context.runner.cancel_all()
 
     def _save_drafts(self) -> None:
-        from secretariat.ui.shell.page_registry import call_if_defined
+        for page in dict.fromkeys(self._pages.values()):
+            _save_page_drafts(page)
 
-        # Forms save their draft after a delay, so the latest input may not be in it yet.
-        for page in self._pages.values():
-            for form in (*page.findChildren(QWidget), page):
-                if not call_if_defined(form, "close_keeping"):
-                    call_if_defined(form, "keep_draft")
+    def _destroy_search_and_subtabs(self) -> None:
+        for widget in (self.search_palette, *self._subtab_rows.values()):
+            if widget is not None:
+                widget.hide()
+                widget.deleteLater()
+        self.search_palette = self.subtabs = None
+        self._subtab_rows.clear()
 
     def _destroy_pages(self) -> None:
-        if self.search_palette is not None:
-            self.search_palette.hide()
-            self.search_palette.deleteLater()
-            self.search_palette = None
-        for page in self._pages.values():
+        self._destroy_search_and_subtabs()
+        for page in dict.fromkeys(self._pages.values()):
             self.stack.removeWidget(page)
             page.deleteLater()
         self._pages.clear()
-        self._tab = ""
+        self._outdated_pages.clear()
+        self._last_page_keys.clear()
+        self.page_key = ""
         self._watch.stop()
 
     # Actions on the page shown
@@ -162,25 +270,24 @@ class WindowPagesMixin:
 
     def find_everywhere(self, text: str = "") -> None:
         """Open the global search (Ctrl+K), optionally with an initial text."""
-        from secretariat.features.search.ui.palette import SearchPalette
+        from secretariat.hookspecs.window import GLOBAL_SEARCH
 
         if self.context.app is not None:
-            self.search_palette = self.search_palette or SearchPalette(self.context, self)
+            if self.search_palette is None:
+                self.search_palette = GLOBAL_SEARCH.all()[0](self.context, self._build_search_host())
             self.search_palette.open(text)
 
     def next_part(self) -> None:
-        """Switch to the next sub-tab of the current page."""
+        """Switch to the next sub-tab."""
         self._step_subtab(1)
 
     def previous_part(self) -> None:
-        """Switch to the previous sub-tab of the current page."""
+        """Switch to the previous sub-tab."""
         self._step_subtab(-1)
 
     def _step_subtab(self, step: int) -> None:
-        from secretariat.ui.widgets.subtabs import SubTabs
-
-        if (subtabs := self.current_page().findChild(SubTabs)) is not None and subtabs.isVisible():
-            subtabs.step(step)
+        if self.subtabs is not None:
+            self.subtabs.step(step)
 
     def next_area(self) -> None:
         """Move the focus to the next area of the window (F6)."""
@@ -192,12 +299,11 @@ class WindowPagesMixin:
 
     def _step_focus_area(self, step: int) -> None:
         from secretariat.ui.notice_and_progress_overlay import filter_visible_areas, focus_into
-        from secretariat.ui.shell.page_registry import get_page_spec
 
         inner = self.current_page().focus_areas()
-        key = self._tab and (get_page_spec(self._tab).parent_tab or self._tab)
-        tab = self.header.tab(key) if key and not self.header.isHidden() else None
-        candidates = filter_visible_areas(tab, *inner, self.overlay.notice)
+        spec = self._specs.get(self.page_key)
+        tab = self.header.tab(spec.tab) if spec is not None and spec.tab is not None else None
+        candidates = filter_visible_areas(tab, self.subtabs, *inner, self.overlay.notice)
         if not candidates:
             return
         focus = QApplication.focusWidget()
@@ -210,3 +316,37 @@ class WindowPagesMixin:
             -1,
         )
         focus_into(candidates[(current_index + step) % len(candidates)])
+
+
+@runtime_checkable
+class _Editor(Protocol):
+    def close_keeping(self) -> object:
+        """Close the form and keep its input as a draft."""
+
+
+@runtime_checkable
+class _DraftKeeper(Protocol):
+    def keep_draft(self) -> object:
+        """Save the input as a draft now."""
+
+
+def _save_page_drafts(page: Page) -> None:
+    """Save the drafts of a page's forms, which otherwise happens after a delay."""
+    for form in (*page.findChildren(QWidget), page):
+        if isinstance(form, _Editor):
+            form.close_keeping()
+        elif isinstance(form, _DraftKeeper):
+            form.keep_draft()
+
+
+def _holds_typed_input(page: Page) -> bool:
+    """Return whether closing a page would interrupt the user: in a field, in a dialog, or in a page without tabs."""
+    from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+    typed: list[QWidget] = [edit for edit in page.findChildren(QLineEdit) if edit.isModified() and edit.text()]
+    typed += [edit for edit in page.findChildren(QTextEdit) if edit.document().isModified() and not edit.isReadOnly()]
+    return (
+        (page.has_own_frame and page.isVisible())
+        or any(dialog.isVisible() for dialog in page.findChildren(QDialog))
+        or any(edit.isVisibleTo(page) and not isinstance(edit, SearchField) for edit in typed)
+    )

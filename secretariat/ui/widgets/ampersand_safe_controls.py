@@ -89,3 +89,8 @@ class PlainMenu(QMenu):
 
 def _escape_ampersands(text: str) -> str:
     return text.replace("&", "&&")
+
+
+def strip_menu_markup(text: str) -> str:
+    """Return a menu label without its mnemonic and final ellipsis."""
+    return text.replace("&&", "\0").replace("&", "").replace("\0", "&").rstrip("…")

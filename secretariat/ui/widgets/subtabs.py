@@ -1,4 +1,4 @@
-"""Provide a page's secondary tab bar, shown below the window's tabs."""
+"""Provide the row of sub-tabs that the window shows below its tabs."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
 
-from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row
+from secretariat.ui.widgets.basic_controls import column, divider_line, row
 
 
 class _SubTabButton(QPushButton):
@@ -26,8 +26,8 @@ class SubTabs(QFrame):
     chosen = Signal(str)
     activated = Signal()
 
-    def __init__(self, options: Sequence[tuple[str, str]], *beside: QWidget, parent: QWidget | None = None) -> None:
-        """Create a tab per (key, text) option, with the ``beside`` widgets at the right end."""
+    def __init__(self, options: Sequence[tuple[str, str]], parent: QWidget | None = None) -> None:
+        """Create a tab per (key, text) option."""
         super().__init__(parent)
         self.setProperty("panel", "surface")
         self._group = QButtonGroup(self)
@@ -42,10 +42,14 @@ class SubTabs(QFrame):
             self._group.addButton(tab)
             self._tabs[key] = tab
             bar.addWidget(tab)
-        fill_layout(bar, None, *beside)
+        bar.addStretch(1)
         next(iter(self._tabs.values())).setChecked(True)
         self.setLayout(column(bar, divider_line(), spacing=0))
         self._group.buttonClicked.connect(lambda _tab: self.chosen.emit(self.current()))
+
+    @property
+    def buttons(self) -> list[QPushButton]:
+        return list(self._tabs.values())
 
     def step(self, by: int) -> None:
         """Select the next (1) or previous (-1) tab, wrapping around."""
@@ -62,6 +66,10 @@ class SubTabs(QFrame):
         if not self._tabs[key].isChecked():
             self._tabs[key].setChecked(True)
             self.chosen.emit(key)
+
+    def mark(self, key: str) -> None:
+        """Select a tab without emitting ``chosen``."""
+        self._tabs[key].setChecked(True)
 
     def set_text(self, key: str, text: str) -> None:
         """Set the label of a tab."""

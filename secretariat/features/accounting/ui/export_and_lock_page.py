@@ -396,6 +396,9 @@ class AccountingExportView(Page):
         usable = (child for child in card.findChildren(QAbstractButton) if child.isVisible() and child.isEnabled())
         next(usable, self.export_button).setFocus(Qt.FocusReason.TabFocusReason)
 
+    def activate(self) -> None:
+        self.period.setFocus()
+
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
         return [self._head, self.gaps, self.totals, self.pieces, self.locking]

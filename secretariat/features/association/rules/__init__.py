@@ -10,6 +10,7 @@ from secretariat.features.association.rules.quorum_and_statutory_dates import (
 )
 from secretariat.features.association.rules.settings_and_statute_enums import (
     ASSEMBLIES,
+    CURRENCY_LABELS,
     MAJORITY_BASE_LABELS,
     MEETING_KIND_LABELS,
     NOTICE_MODE_LABELS,

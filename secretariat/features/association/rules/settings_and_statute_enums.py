@@ -123,6 +123,7 @@ class StatuteRuleGroup(TextChoices):
     GUARD = "guard", N_("Precautions")
 
 
+CURRENCY_LABELS = (("EUR", N_("Euro")), ("XPF", N_("CFP franc")))
 TERRITORY_LABELS = {
     Territory.METROPOLE: N_("Metropolitan and overseas France"),
     Territory.CALEDONIE: N_("New Caledonia"),

@@ -18,12 +18,18 @@ from secretariat.core.identifier_validation import (
     check_siret,
 )
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
+from secretariat.core.routes import DeleteDemonstrationRoute
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, MembershipYearKind, Territory
+from secretariat.features.association.rules import (
+    CURRENCY_LABELS,
+    TERRITORY_LABELS,
+    YEAR_KIND_LABELS,
+    MembershipYearKind,
+    Territory,
+)
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
-from secretariat.ui.shell.new_association_steps import CURRENCY_LABELS, month_name
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
@@ -52,12 +58,12 @@ ZONES = (
 class IdentitySection(FormSection):
     """Edit the association's identity, validating each field during input."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
-        super().__init__(context, window, _("Association"), _("What letters, cards and minutes say of you."))
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context, _("Association"), _("What letters, cards and minutes say of you."))
         self._detail: AssociationDetail | None = None
         self.territory = EnumField(Territory, TERRITORY_LABELS)
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
-        self.month = ComboField([(month, month_name(month)) for month in range(1, 13)])
+        self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
         self._add_identity_fields(self.form)
         self._add_address_fields(self.form)
         self._add_contact_fields(self.form)
@@ -67,7 +73,9 @@ class IdentitySection(FormSection):
         self.kind.activated.connect(lambda _index: self._update_month_field())
         self.territory.activated.connect(lambda _index: self._update_ridet_field())
         self.record.setEnabled(False)
-        self.delete_example = button(_("Delete the example data…"), "danger", icon="trash", on=self._delete_example)
+        self.delete_example = button(
+            _("Delete the example data…"), "danger", icon="trash", on=lambda: context.go_to(DeleteDemonstrationRoute())
+        )
         self.delete_example.hide()
         self.head.addWidget(self.delete_example)
 
@@ -172,12 +180,6 @@ class IdentitySection(FormSection):
 
     def execute_command(self, app: Application, command: Any) -> None:
         app.association.update_association(command)
-
-    def _delete_example(self) -> None:
-        from secretariat.ui.shell.delete_demo import delete_demonstration
-
-        if delete_demonstration(self.main_window, self.context):
-            self.window().close()
 
     def _update_month_field(self) -> None:
         self.month.setEnabled(self.kind.value() is MembershipYearKind.FIXED)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
@@ -118,9 +118,9 @@ _MIN_LOGO_PIXELS = 600
 class SignatoriesSection(SettingsSection):
     """Edit the logo and the signatories. Each change can be undone."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         description = _("They are printed on letters, cards and minutes.")
-        super().__init__(context, window, _("Logo and signatures"), description)
+        super().__init__(context, _("Logo and signatures"), description)
         self.has_default = False  # if set, a new signatory does not become the default
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
         self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))

@@ -11,8 +11,9 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import AccountingRoute, MembersImportRoute
+from secretariat.core.routes import AccountingRoute, BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import (
@@ -40,7 +41,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.shell.association_opener import SUFFIX
+from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
@@ -54,11 +55,12 @@ def _is_focus_on_tabs() -> bool:
     return focus is not None and any(isinstance(widget, SubTabs) for widget in (focus, focus.parent()))
 
 
-class BankView(QWidget):
+class BankView(Page):
     """Show an account's lines beside either the certain matches or the selected line."""
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
+        self.context = context
         self._context, is_read_only = context, context.opened.store.is_read_only
         self.detail = BankOverview(accounts=())
         self._account: BankAccountDetail | None = None
@@ -379,13 +381,26 @@ class BankView(QWidget):
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         """Accept dropped files as statements, even HelloAsso exports that are also member lists."""
-        if any(url.isLocalFile() and not url.fileName().endswith(SUFFIX) for url in event.mimeData().urls()):
+        if any(
+            url.isLocalFile() and not url.fileName().endswith(ASSOCIATION_SUFFIX) for url in event.mimeData().urls()
+        ):
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
         """Import each dropped file as a bank statement."""
         for url in event.mimeData().urls():
             self.import_panel.import_file(Path(url.toLocalFile()))
+
+    def activate(self) -> None:
+        self.take_focus()
+
+    def go_to(self, route: Route) -> None:
+        """Import the statement that the route carries, if any."""
+        if isinstance(route, BankLinesRoute) and route.file is not None:
+            self.import_panel.import_file(route.file)
+
+    def get_import_handler(self) -> Callable[[], object]:
+        return self.import_panel.choose_file
 
     def take_focus(self) -> None:
         """Focus the table or pane where the work continues."""

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import ChartersRoute, MembersRoute, NewCharterSignatureRoute, RequestSignaturesRoute, Route
+from secretariat.core.routes import ChartersRoute, NewCharterSignatureRoute, RequestSignaturesRoute, Route
 from secretariat.features.charters.rows import CharterDetail, CharterRow, LobbyingSummary, SignatoryLine, SignatureRow
 from secretariat.features.charters.rules import SignatureStatus
 from secretariat.features.charters.text import format_edition, format_signature_rate
@@ -70,13 +70,12 @@ class ChartersPage(Page):
         self._connect()
 
     def _build_bar(self) -> None:
-        back = button(_("Members"), "quiet", icon="back", on=lambda: self.context.go_to(MembersRoute()))
         self.charter_selector = with_accessible_name(ComboField(), _("Text"), min_width=240, max_width=420)
         self.charter_selector.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.add_charter_button = button(_("New text"), icon="plus", on=self.create_charter)
         self.add_charter_button.setEnabled(self.can_write)
         self.bar = Toolbar()
-        self.bar.add_left(back, 4, label(_("Pledges"), "sub"), 8, self.charter_selector)
+        self.bar.add_left(label(_("Charters"), "sub"), 8, self.charter_selector)
         self.bar.add_right(self.add_charter_button)
 
     def _build_list(self) -> None:

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QStackedWidget, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import CommitteeRoute, CommitteesRoute
+from secretariat.core.routes import CommitteeRoute, CommitteesRoute, Route
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration
@@ -125,6 +125,7 @@ class CommitteesView(MeetingSubview):
         self.new_committee_button = button(_("New body"), on=lambda: self._open_committee(None))
         self.hours = HoursPage(context)
         super().__init__("", self.new_committee_button, self.add, *self.hours.tools, parent=parent)
+        self.context = context
         self._live = LiveQuery(self, context, partial(load_committees_view_data, year=None, on=None), self._show)
         self.parts = SegmentedControl(
             [(BOARD, _("Today")), (GROUP, _("Clubs and commissions")), (MANDATES, _("Mandates")), (HOURS, _("Hours"))],
@@ -225,7 +226,7 @@ class CommitteesView(MeetingSubview):
         """Reload the committees, mandates and volunteer hours."""
         self._live.set_query(partial(load_committees_view_data, year=self._year, on=self.on.value()), self._show)
 
-    def shown_list(self) -> ExportableList:
+    def get_exportable_list(self) -> ExportableList:
         """Return the current table for export or printing: hours, club data or mandates."""
         if self.parts.current() == GROUP:
             return self.group.shown_list()
@@ -235,11 +236,17 @@ class CommitteesView(MeetingSubview):
         """Open the form for a new mandate in the selected committee."""
         self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
 
-    def go_to(self, route: CommitteesRoute) -> None:
+    def new_record(self) -> None:
+        if self.shows_hours:
+            self.hours.entry_requested.emit(None)
+        else:
+            self.new_mandate()
+
+    def go_to(self, route: Route) -> None:
         """Show the page for a route; the general route keeps the overview or mandates page if it is open."""
         if isinstance(route, CommitteeRoute):
             self.show_club(route.body_id)
-        elif route.hours or self.parts.current() in (HOURS, GROUP):
+        elif isinstance(route, CommitteesRoute) and (route.hours or self.parts.current() in (HOURS, GROUP)):
             self.parts.choose(HOURS if route.hours else BOARD)
             if route.hours:
                 self.hours.table.setFocus()

@@ -19,7 +19,6 @@ from secretariat.core.routes import (
     MeetingsRoute,
     MembersRoute,
     Route,
-    YearReportRoute,
 )
 from secretariat.features.dashboard.todos import (
     AssemblyFigures,
@@ -71,11 +70,6 @@ class KeyFiguresPanel(QWidget):
             grid.addWidget(card, index // 2, index % 2)
             grid.setColumnStretch(index % 2, 1)
             grid.setRowMinimumHeight(index // 2, card.sizeHint().height())
-        self.report = button(
-            _("Year’s report"), "link", icon="table", compact=True, on=lambda: self.opened.emit(YearReportRoute())
-        )
-        self.links = row(self.report, None)
-        grid.addLayout(self.links, 2, 0, 1, 2)
         self.members.clicked.connect(lambda: self.opened.emit(MembersRoute()))
         self.dues.clicked.connect(lambda: self.opened.emit(DuesRoute()))
         self.events.clicked.connect(lambda: self.opened.emit(EventsRoute()))

@@ -45,11 +45,10 @@ _MAX_PARTIAL_RELOAD = 100
 class CampaignView(QWidget):
     """Show one dues campaign.
 
-    Emits ``scale_requested`` if a scale must be created first, and ``label_changed`` with the sub-tab title.
+    Emits ``scale_requested`` if a scale must be created first.
     """
 
     scale_requested = Signal()
-    label_changed = Signal(str)
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -151,9 +150,7 @@ class CampaignView(QWidget):
         if campaign is None:
             self._show_empty_state(detail)
             self._split.set_empty(True)
-            self.label_changed.emit(_("Campaign"))
             return
-        self.label_changed.emit(_("Campaign {year}", year=campaign.label))
         self.list.table.setAccessibleName(_("Dues {year}", year=campaign.label))
         self._split.set_empty(False)
         self.card.show_detail(detail)

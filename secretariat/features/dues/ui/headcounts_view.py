@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -55,9 +54,7 @@ _MARGINS = (12, 10, 16, 10)
 
 
 class HeadcountsView(QWidget):
-    """Show the headcounts of the latest campaign; ``label_changed`` carries the sub-tab title."""
-
-    label_changed = Signal(str)
+    """Show the headcounts of the latest campaign."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -164,7 +161,6 @@ class HeadcountsView(QWidget):
         if detail.campaign is None or not detail.rows:
             self._show_empty_state(detail)
             return
-        self.label_changed.emit(_("Campaign {year}", year=detail.campaign.label))
         self._update_title()
         self.list.table.setAccessibleName(self.title.whole_text())
         self.entry.show_detail(detail)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
@@ -32,8 +32,8 @@ if TYPE_CHECKING:
 class EventsSection(SettingsSection):
     """Edit the event settings. The month is saved at once; each card has its own Save button."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
-        super().__init__(context, window, _("Events"))
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context, _("Events"))
         months = [(number, format_month_name(date(2000, number, 1))) for number in range(1, 13)]
         self.month = with_accessible_name(ComboField(months), _("A season begins in"), width=160)
         self.month.activated.connect(self._set_month)

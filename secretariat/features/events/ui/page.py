@@ -40,11 +40,15 @@ if TYPE_CHECKING:
     from secretariat.features.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
 
 
+_CALENDAR, _LIST = "events", "event_list"  # the keys of the sub-tabs
+
+
 class EventsPage(EventsPageBase, ScanHandler):
     """Show the events page; all reads and writes go through the application."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
+        self.subtab = _CALENDAR
         self.bar = EventsBar()
         self.list, self.model = self.views.list, self.views.model
         self.record_actions = EventActions(context, self)
@@ -56,7 +60,6 @@ class EventsPage(EventsPageBase, ScanHandler):
         self._load(self.month.day.year)
 
     def _connect(self) -> None:
-        self.bar.view_chosen.connect(self._show_view)
         self.bar.month_moved.connect(self._move_month)
         self.bar.today_requested.connect(self._go_to_today)
         self.bar.group_chosen.connect(lambda _key: self._show_entries())
@@ -87,9 +90,13 @@ class EventsPage(EventsPageBase, ScanHandler):
 
     # Page interface used by the main window
 
+    def show_subtab(self, key: str) -> None:
+        super().show_subtab(key)
+        self._show_view()
+
     def search_field(self) -> SearchField:
         """Switch to the list view and return the field that searches the year's events."""
-        self.bar.segment.choose("list")
+        self.show_subtab(_LIST)
         return self.bar.open_search()
 
     def handle_scan(self, code: str) -> bool:
@@ -155,14 +162,17 @@ class EventsPage(EventsPageBase, ScanHandler):
         settings = self.context.settings
         if settings is not None:
             self.views.set_compact_columns(False)
-            settings.ui["events"] = {"view": self.bar.segment.current(), "columns": self.list.columns_state()}
+            settings.ui["events"] = {
+                "view": "list" if self.subtab == _LIST else "month",
+                "columns": self.list.columns_state(),
+            }
 
     def _restore_state(self) -> None:
         settings = self.context.settings
         saved = settings.ui.get("events") if settings is not None else None
         if saved:
             self.list.restore_columns_state(saved.get("columns", {}))
-            self.bar.segment.choose(saved.get("view", "month"))
+            self.show_subtab(_LIST if saved.get("view") == "list" else _CALENDAR)
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
@@ -231,10 +241,10 @@ class EventsPage(EventsPageBase, ScanHandler):
         self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
         self.model.replace(self._get_filtered_entries())
         self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
-        self._show_view(self.bar.segment.current())
+        self._show_view()
 
-    def _show_view(self, view: str) -> None:
-        if view == "month":
+    def _show_view(self) -> None:
+        if self.subtab == _CALENDAR:
             if self.bar.is_searching:
                 self.bar.close_search()
             self.views.show_month()

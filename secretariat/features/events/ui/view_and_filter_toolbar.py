@@ -1,4 +1,4 @@
-"""Show the toolbar of the events page: view, month, family filter and yearly count."""
+"""Show the toolbar of the events page: month, family filter and yearly count."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from secretariat.features.events.ui import event_text
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
-from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Toolbar
 
@@ -26,7 +26,6 @@ ALL_GROUPS = ""
 class EventsBar(Toolbar):
     """Emit the user's toolbar requests for the events page to handle."""
 
-    view_chosen = Signal(str)
     month_moved = Signal(int)
     today_requested = Signal()
     group_chosen = Signal(str)
@@ -37,9 +36,6 @@ class EventsBar(Toolbar):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._is_searching = False
-        self.segment = SegmentedControl(
-            [("month", _("Month"), "calendar"), ("list", _("List"), "list")], name=_("Month or list")
-        )
         self.previous = icon_button(
             "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
         )
@@ -61,7 +57,7 @@ class EventsBar(Toolbar):
         self.search.hide()
         self.year = label("", "small")
         self.new = button(_("New event"), "primary", icon="plus", on=self.create_requested.emit)
-        self.add_left(self.segment, 4, self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
+        self.add_left(self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
         self.add_left(self.search)
         self.repeat = icon_button("copy", _("Do again…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D")
         self.repeat_with_text = button(
@@ -70,7 +66,6 @@ class EventsBar(Toolbar):
         self.repeat_with_text.hide()
         self.add_right(self.year, self.repeat, self.repeat_with_text, self.new)
         self.family.hide()
-        self.segment.chosen.connect(self.view_chosen)
         self.chips.chosen.connect(self._on_group_chosen)
         self.search.searched.connect(self.searched)
 
@@ -129,7 +124,7 @@ class EventsBar(Toolbar):
     def _fit_to_width(self) -> None:
         """Hide the controls that do not fit, least useful first; one chip then replaces the families."""
         months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
-        essential = (self.segment, self.repeat, self.new, *((self.search,) if self._is_searching else months))
+        essential = (self.repeat, self.new, *((self.search,) if self._is_searching else months))
         space = (
             self.width()
             - sum(max(control.sizeHint().width(), control.minimumWidth()) + 8 for control in essential)

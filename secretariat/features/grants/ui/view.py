@@ -7,13 +7,13 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.core.routes import MemberRoute
+from secretariat.core.routes import GrantsRoute, MemberRoute, NewGrantRoute, Route
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import GrantBankLine, GrantExpenseRow, GrantRow, GrantsOverview, GrantStepRow
 from secretariat.features.grants.rows.dossier import GrantDossier
@@ -33,7 +33,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.page_base import Page
+from secretariat.ui.page_base import Page, SearchInput
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -57,9 +57,7 @@ _MAX_WIDGET_WIDTH = 16_777_215
 
 
 class GrantsView(Page):
-    """Show the « Financements » section of the dues page. Emits ``arranged`` when its layout changes."""
-
-    arranged = Signal()
+    """Show the grants beside the selected one."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -167,7 +165,6 @@ class GrantsView(Page):
         self.back.setVisible(self._is_narrow)
         self._right.setVisible(not self._is_narrow or self._is_entered)
         self.list.setVisible(not self.is_alone)
-        self.arranged.emit()
 
     @property
     def is_alone(self) -> bool:
@@ -283,6 +280,19 @@ class GrantsView(Page):
         """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
         is_empty = self._stack.currentIndex()
         (self.first_grant_button if is_empty else self.steps if self.list.isHidden() else self.list.table).setFocus()
+
+    def go_to(self, route: Route) -> None:
+        """Show the grant that the route names, or start a new one."""
+        if isinstance(route, GrantsRoute) and route.subsidy_id is not None:
+            self.show_grant(route.subsidy_id)
+        else:
+            self.live.call_when_loaded(self.new_record if isinstance(route, NewGrantRoute) else self.activate)
+
+    def search_field(self) -> SearchInput:
+        return self.list.search
+
+    def get_import_handler(self) -> Callable[[], object]:
+        return self.import_expenses
 
     def open_selected(self) -> None:
         """Open the selected grant and move the focus to it."""

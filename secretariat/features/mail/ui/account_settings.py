@@ -16,10 +16,9 @@ from secretariat.ui.widgets.basic_controls import ThemedIcon, button, clear_layo
 class AccountSection(SettingsSection):
     """List the sending accounts. The first one is the default."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Sending account"),
             _("The addresses that e-mails leave from. They belong to this computer, their passwords to its keyring."),
         )

@@ -1,11 +1,9 @@
-"""Show the « Courrier » tab: mailings, weekly newsletter, templates and press."""
+"""Show the mailings sent and those in progress."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from functools import cached_property
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
@@ -17,10 +15,7 @@ from secretariat.core.routes import (
     FailedDeliveriesRoute,
     LettersToPostRoute,
     MailingRoute,
-    NewsletterRoute,
-    PressRoute,
     Route,
-    TemplatesRoute,
 )
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
@@ -32,23 +27,18 @@ from secretariat.features.mail.ui.outbox_actions import MailingActions
 from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.table_columns import build_mailing_columns
-from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.basic_controls import row as layout_row
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
-from secretariat.ui.widgets.subtabs import SubTabs
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
-
-if TYPE_CHECKING:
-    from secretariat.features.newsletter.ui.page import NewsletterPage
-    from secretariat.features.press.ui.page import PressPage
 
 _DEBOUNCE_MS, _MIN_LIST_HEIGHT = 150, 64
 _FILTERS = {
@@ -60,7 +50,7 @@ _FILTERS = {
 
 
 class MailPage(Page):
-    """Show the mailings (« Envois ») with filters, a progress card and a side panel, and host the sub-tabs."""
+    """Show the mailings (« Envois ») with filters, a progress card and a side panel."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -69,21 +59,11 @@ class MailPage(Page):
         self._is_first_load = True
         self.record_actions = MailingActions(context, self)
         self.account = MailAccountButton(context)
-        tabs = [
-            ("outbox", _("Mailings")),
-            ("letter", _("The letter")),
-            ("wordings", _("Models")),
-            ("press", _("Press and partners")),
-        ]
-        self.tabs = SubTabs(tabs, self.account)
         self._build_bar()
         self._build_list()
         self.panel = MailingPanel(context, self.record_actions)
         self.split = ListPanelSplitter(self._left, self.panel, below=self.bar)
-        self._parts = make_stack(self.split)
-        self.tabs.chosen.connect(lambda _key: self._show_current_tab())
-        self.tabs.activated.connect(self.activate)
-        self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
+        self.setLayout(column(self.split))
         self.live = LiveQuery(self, context, self._load_mailings, self._show)
         LiveQuery(self, context, lambda app: app.outbox.withdrawn_mailing_ids(), self.drafts_menu.sync_with_outbox)
         self._connect()
@@ -117,9 +97,10 @@ class MailPage(Page):
         self._lists = make_stack(wrap_in_card(self.table))
         add_page(self._lists, make_centred_panel(self.empty, "window"))
         self._lists.setMinimumHeight(_MIN_LIST_HEIGHT)  # in a short window the list shrinks, not the card
-        content = Panel("window", margins=(16, 12, 16, 16), spacing=12)
+        content = Panel("window", margins=(16, 12, 16, 8), spacing=8)
         content.add(self.card, (self._lists, 1))
         self._left = Panel("window", margins=(0,), spacing=0)
+        content.add(layout_row(self.account, None))
         self._left.add(self.bar, (content, 1))
 
     def _connect(self) -> None:
@@ -143,85 +124,23 @@ class MailPage(Page):
         card.opened.connect(self._open)
         card.account_requested.connect(self._open_account)
 
-    @cached_property
-    def newsletter(self) -> NewsletterPage:
-        """Return the weekly newsletter page, building it on first use."""
-        from secretariat.features.newsletter.ui.page import NewsletterPage
-
-        page = NewsletterPage(self.context)
-        add_page(self._parts, page)
-        return page
-
-    @cached_property
-    def templates(self) -> TemplateList:
-        """Return the list of templates, building it on first use."""
-        page = TemplateList(self.context)
-        add_page(self._parts, page)
-        return page
-
-    @cached_property
-    def press(self) -> PressPage:
-        """Return the « Presse et partenaires » page, building it on first use."""
-        from secretariat.features.press.ui.page import PressPage
-
-        page = PressPage(self.context)
-        add_page(self._parts, page)
-        return page
-
-    @property
-    def _is_on_press(self) -> bool:
-        return self.tabs.current() == "press"
-
-    def _show_current_tab(self) -> None:
-        pages = {"letter": lambda: self.newsletter, "wordings": lambda: self.templates, "press": lambda: self.press}
-        self._parts.setCurrentWidget(pages.get(self.tabs.current(), lambda: self.split)())
-        if self._is_on_newsletter:
-            self.newsletter.activate()
-
-    @property
-    def _is_on_newsletter(self) -> bool:
-        return self.tabs.current() == "letter"
-
     # Page interface called by the window
 
     def activate(self) -> None:
-        """Refresh the drafts menu and focus the content of the current tab."""
+        """Refresh the drafts menu and focus the list."""
         self.drafts_menu.refresh()
-        if self._is_on_newsletter:
-            self.newsletter.activate()
-        elif self._is_on_press:
-            self.press.activate()
-        else:
-            (self.table if self.tabs.current() == "outbox" else self.templates.table).setFocus()
+        self.table.setFocus()
 
-    def search_field(self) -> SearchField | None:
-        return None if self._is_on_newsletter else self.press.search_field() if self._is_on_press else self.search
+    def search_field(self) -> SearchField:
+        return self.search
 
     def new_record(self) -> None:
-        """Open the composer, or create a record on the press tab."""
-        if self._is_on_press:
-            self.press.new_record()
-        else:
-            self.context.go_to(ComposerRoute())
-
-    def print_rows(self) -> None:
-        """Print the newsletter if its tab is shown, otherwise the current list."""
-        if self._is_on_newsletter:
-            self.newsletter.print_rows()
-        else:
-            super().print_rows()
+        """Open the composer."""
+        self.context.go_to(ComposerRoute())
 
     def go_to(self, route: Route) -> None:
-        """Open the tab or the mailing that the route points to, the outbox by default."""
-        self.tabs.choose("outbox")
+        """Show the mailing, or the first of the mailings, that the route points to."""
         match route:
-            case NewsletterRoute():
-                self.tabs.choose("letter")
-            case PressRoute():
-                self.tabs.choose("press")
-                self.press.go_to(route)
-            case TemplatesRoute():
-                self.tabs.choose("wordings")
             case MailingRoute(mailing_id):
                 self.search.clear()
                 self._pending_mailing_id = mailing_id
@@ -232,20 +151,11 @@ class MailPage(Page):
                 self.live.call_when_loaded(lambda: self._show_first("post"))
 
     def focus_areas(self) -> list[QWidget]:
-        if self._is_on_press:
-            return [self.tabs, *self.press.focus_areas()]
-        return [
-            self.tabs,
-            *(self.newsletter.focus_areas() if self._is_on_newsletter else (self.bar, self.table, self.panel)),
-        ]
+        return [self.bar, self.table, self.panel]
 
     def on_escape(self) -> None:
         """Handle Escape: clear the search, or else close the side panel."""
-        if self._is_on_newsletter:
-            self.newsletter.on_escape()
-        elif self._is_on_press:
-            self.press.on_escape()
-        elif self.search.text():
+        if self.search.text():
             self.search.clear()
         elif self.split.is_panel_shown:
             self.split.hide_panel()

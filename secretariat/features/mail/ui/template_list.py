@@ -18,8 +18,9 @@ from secretariat.features.member_directory.member_letter_templates import CUSTOM
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.basic_controls import button, label, row, set_shown
-from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import button, column, label, row, set_shown
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -37,12 +38,12 @@ class TemplateListRow:
     is_changed: bool
 
 
-class TemplateList(Panel):
+class TemplateList(Page):
     """List the templates and open one, or a new copy of one, in the composer."""
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__("window", margins=(16, 12, 16, 16), spacing=12)
-        self._context = context
+        super().__init__()
+        self.context = context
         self.model = RowTableModel(_build_columns(), search=lambda row: row.label)
         self.table = RowTableView(self.model, name=_("Models"))
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
@@ -58,11 +59,18 @@ class TemplateList(Panel):
         self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
         self.delete = button(_("Delete this model"), "quiet", icon="trash", on=self._delete)
         hint = label(_("One text serves the e-mail and the letter."), "muted")
-        self.add(row(hint, None, self.delete, self.new, change))
-        self.add((wrap_in_card(self.table), 1))
+        buttons = row(hint, None, self.delete, self.new, change)
+        self.setLayout(column(buttons, (wrap_in_card(self.table), 1), spacing=12, margins=(16, 12, 16, 16)))
         set_shown(self.new, not is_read_only)
         self._update_delete_button()
         self._live = LiveQuery(self, context, self._load_rows, self._show_rows)
+
+    def activate(self) -> None:
+        self.table.setFocus()
+
+    def new_record(self) -> None:
+        if not self.new.isHidden():
+            self._open_template(is_copy=True)
 
     def _show_rows(self, rows: tuple[TemplateListRow, ...]) -> None:
         """Replace the rows and select the template that was just created, if any."""
@@ -77,33 +85,33 @@ class TemplateList(Panel):
         """Open the selected template, or else the first one, in the composer."""
         chosen = self.table.current_row() or next(iter(self.model.shown_rows()), None)
         if chosen is not None:
-            self._context.go_to(EditTemplateRoute(chosen.name, is_copy))
+            self.context.go_to(EditTemplateRoute(chosen.name, is_copy))
 
     def _get_deletable_name(self) -> str:
         """Return the name of the selected template if it can be deleted, else an empty string."""
         chosen = self.table.current_row()
         name = str(chosen.name) if chosen is not None else ""
-        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) and not self._context.opened.store.is_read_only else ""
+        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) and not self.context.opened.store.is_read_only else ""
 
     def _update_delete_button(self) -> None:
         set_shown(self.delete, bool(self._get_deletable_name()))
 
     def _delete(self) -> None:
         """Delete the selected custom template. The deletion can be undone."""
-        app = self._context.opened
+        app = self.context.opened
         if name := self._get_deletable_name():
-            self._context.drafts.discard(build_typed_text_key(build_template_draft_key(name)))
+            self.context.drafts.discard(build_typed_text_key(build_template_draft_key(name)))
             self.table.clearSelection()  # A repeated key press must not delete a second template.
             self.table.setCurrentIndex(QModelIndex())
             act(
-                self._context,
+                self.context,
                 lambda _progress: app.association.set_template(SetTemplate(name=name, body="")),
                 owner=self,
             )
 
     def _load_rows(self, app: Application) -> tuple[TemplateListRow, ...]:
         last_sent_on = {
-            row.kind: self._context.to_local_time(row.created_at).date() for row in reversed(app.outbox.mailings())
+            row.kind: self.context.to_local_time(row.created_at).date() for row in reversed(app.outbox.mailings())
         }
         changed = app.association.customised_template_names()
         kinds = [(group, kind) for group, kinds in GROUPS.items() for kind in kinds]

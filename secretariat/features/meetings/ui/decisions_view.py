@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QStackedWidget, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import MeetingRoute
+from secretariat.core.routes import DecisionsRoute, MeetingRoute, Route
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.decisions.rules import DecisionState
@@ -28,7 +28,7 @@ from secretariat.features.meetings.ui.decisions_data_and_columns import (
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
-from secretariat.ui.list_export import build_exportable_list, preview_list_print
+from secretariat.ui.list_export import ExportableList, build_exportable_list, preview_list_print
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_stack, row, with_accessible_name
@@ -59,7 +59,8 @@ class DecisionsView(MeetingSubview):
         self.add = button(_("New decision"), "primary", icon="plus", on=self.new_decision)
         self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
         super().__init__(_("Decisions"), self.carry_over_button, self.print_button, self.add, parent=parent)
-        self._live = LiveQuery(self, context)
+        self.context = context
+        self._live = LiveQuery(self, context, load_decisions, self._on_loaded)
         self._build_list()
         self.editor, self.outcome = DecisionEditor(context.drafts), OutcomeEditor(context.drafts)
         self._side = QStackedWidget()
@@ -109,7 +110,30 @@ class DecisionsView(MeetingSubview):
         self.editor.recorded.connect(self._save)
         self.outcome.recorded.connect(self._save_outcome)
 
-    # Called by the page
+    # Called by the window
+
+    def go_to(self, route: Route) -> None:
+        """Show the decisions of all meetings, or only the late ones."""
+        if isinstance(route, DecisionsRoute) and route.only_late:
+            self.show_late()
+
+    def activate(self) -> None:
+        if self._side_card.isHidden():
+            self.table.setFocus()
+
+    def search_field(self) -> SearchField:
+        return self.search
+
+    def new_record(self) -> None:
+        self._live.call_when_loaded(self.new_decision)
+
+    def get_exportable_list(self) -> ExportableList:
+        return build_exportable_list(self.table)
+
+    def on_escape(self) -> None:
+        self.close_editor()
+
+    # Called by the meetings page
 
     def show_meeting(self, detail: MeetingDetail | None) -> None:
         """Show the decisions of one meeting, or of all meetings if ``detail`` is None."""

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtWidgets import QStackedWidget
 
+from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.widgets.record_editor import RecordEditor
 
 if TYPE_CHECKING:
-    from secretariat.features.committees.ui.main_view import CommitteesView
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
     from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
     from secretariat.features.meetings.ui.decisions_view import DecisionsView
@@ -22,10 +22,8 @@ if TYPE_CHECKING:
         MeetingEditor,
     )
     from secretariat.features.meetings.ui.meeting_forms_controller import MeetingEditorController
-    from secretariat.features.meetings.ui.minute_book import MinuteBookView
     from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
     from secretariat.ui.context import UiContext
-    from secretariat.ui.kit.subview_frame import MeetingSubview
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=RecordEditor)
@@ -46,12 +44,10 @@ class MeetingSubviewsMixin:
         """Show the sub-view for a step of the current meeting."""
         raise NotImplementedError
 
-    def update_list_visibility(self) -> None:
-        """Show the meeting list, or hide it to give its space to the sub-view."""
-        raise NotImplementedError
-
     def _add_subview(self, view: P) -> P:
         view.left.connect(self.show_meeting)
+        if isinstance(view, MeetingSubview):
+            view.back.show()
         self.right.addWidget(view)
         return view
 
@@ -89,27 +85,11 @@ class MeetingSubviewsMixin:
         return self._add_subview(ConvocationLogView(self.context))
 
     @cached_property
-    def committees(self) -> CommitteesView:
-        """Return the view of the committees and their members."""
-        from secretariat.features.committees.ui.main_view import CommitteesView
-
-        view = self._add_subview(CommitteesView(self.context))
-        view.parts.chosen.connect(lambda _key: self.update_list_visibility())
-        return view
-
-    @cached_property
     def decisions(self) -> DecisionsView:
-        """Return the view that tracks decisions."""
+        """Return the view of the meeting's decisions."""
         from secretariat.features.meetings.ui.decisions_view import DecisionsView
 
         return self._add_subview(DecisionsView(self.context))
-
-    @cached_property
-    def minute_book(self) -> MinuteBookView:
-        """Return the minute book view."""
-        from secretariat.features.meetings.ui.minute_book import MinuteBookView
-
-        return self._add_subview(MinuteBookView(self.context))
 
     @cached_property
     def minutes(self) -> MinutesView:

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledIte
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
-from secretariat.core.routes import ProjectsRoute
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
@@ -166,7 +165,7 @@ class _MeetingListView(QListView):
 
 
 class MeetingList(QFrame):
-    """List the meetings, with links to the committees, decisions, minute book and projects.
+    """List the meetings.
 
     ``chosen`` emits the meeting to show, or None if the list is empty. ``clicked`` also fires for the current meeting.
     """
@@ -176,10 +175,6 @@ class MeetingList(QFrame):
     entered = Signal(object)
     create_requested = Signal()
     edit_requested = Signal()
-    committees_requested = Signal()
-    decisions_requested = Signal()
-    minute_book_requested = Signal()
-    route_requested = Signal(object)
     menu_requested = Signal(QPoint)
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -213,32 +208,16 @@ class MeetingList(QFrame):
         self.view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.view.setAccessibleName(_("Meetings"))
         self.empty = EmptyState("meeting", "")
-        self.committees = button(_("Bodies and mandates"), "link", icon="people", on=self.committees_requested.emit)
         top = Panel("surface", margins=(12, 12, 12, 12), spacing=0)
         top.add(row(self.search, self.create_button))
         filters = Panel("surface", margins=(12, 8, 8, 7), spacing=0)
         filters.add(row(self.chips, None))
-        foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)
-        self.decisions = button(_("Decisions"), "link", on=self.decisions_requested.emit)
-        self.minute_book_button = button(
-            pgettext("short", "Register of minutes"), "link", on=self.minute_book_requested.emit
-        )
-        self.minute_book_button.setAccessibleName(_("Register of minutes"))
-        self.minute_book_button.setToolTip(_("Register of minutes"))
-        self.projects = button(
-            _("Projects"), "link", on=lambda: self.route_requested.emit(ProjectsRoute()), tip=_("Labelled projects")
-        )
-        foot.add(
-            row(self.committees, None),
-            row(self.decisions, 12, self.minute_book_button, None),
-            row(self.projects, None),
-        )
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(top, divider_line(), filters)
         holder = Panel("surface", margins=(0,))
         holder.add(None, self.empty, None)
         self._middle = make_stack(self.view, holder)
-        content.add((self._middle, 1), divider_line(), foot)
+        content.add((self._middle, 1))
         self.setLayout(row((content, 1), divider_line(vertical=True), spacing=0))
         self._connect_signals()
 

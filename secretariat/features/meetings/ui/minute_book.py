@@ -23,6 +23,7 @@ from secretariat.features.meetings.minute_book.rules.printed_fingerprints import
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -110,6 +111,7 @@ class MinuteBookView(MeetingSubview):
         self.print_button = button(_("Print the register"), icon="printer", on=self.print_minute_book)
         self.check = button(_("Verify"), "primary", icon="checkcircle", on=self.verify)
         super().__init__(_("Register of minutes"), self.print_button, self.check, parent=parent)
+        self.context = context
         self._live = LiveQuery(self, context, lambda app: (app.minute_book.entries(), app.zone), self._show)
         self.result = ResultStrip()
         self.forget = button(_("Forget it…"), "link", compact=True, on=self._forget_local_record)
@@ -134,6 +136,15 @@ class MinuteBookView(MeetingSubview):
         self.table.activated_row.connect(lambda _line: self.open_pdf())
         self.table.current_changed.connect(lambda line: self.open_button.setEnabled(line is not None))
         self.table.menu_requested.connect(self._show_context_menu)
+
+    def activate(self) -> None:
+        self.table.setFocus()
+
+    def search_field(self) -> SearchField:
+        return self.search
+
+    def get_exportable_list(self) -> ExportableList:
+        return build_exportable_list(self.table)
 
     def verify(self, *documents: Path | str) -> None:
         """Verify the minute book's consistency, and compare it with this workstation's record of it.

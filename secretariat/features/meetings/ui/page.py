@@ -1,4 +1,4 @@
-"""Show the « Réunions & PV » tab: the list of meetings and the views of the selected meeting."""
+"""Show the « Réunions » page: the list of meetings and the views of the selected meeting."""
 
 from __future__ import annotations
 
@@ -7,25 +7,20 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QPoint
-from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.routes import (
     AttendanceSheetRoute,
     CertifiedExtractRoute,
-    CommitteesRoute,
-    DecisionsRoute,
     LiveMeetingRoute,
     MailingRoute,
     MeetingRoute,
     MeetingStep,
-    MinuteBookRoute,
     NewMeetingRoute,
     Route,
     StatutesRoute,
 )
-from secretariat.features.committees.ui.main_view import CommitteesView
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.ui.agenda_convocation_attachment_actions import MeetingActions
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
@@ -35,7 +30,6 @@ from secretariat.features.meetings.ui.lazy_subviews import MeetingSubviewsMixin
 from secretariat.features.meetings.ui.meeting_forms_controller import MeetingEditorController
 from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
-from secretariat.features.meetings.ui.minute_book import MinuteBookView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
 from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
 from secretariat.features.meetings.ui.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
@@ -52,7 +46,6 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_NARROW_BELOW = 1100
 _MIN_DETAIL_WIDTH = 640
 
 
@@ -96,17 +89,12 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         current, built = self.right.currentWidget(), vars(self)
         if current is built.get("editor"):
             return not self.editor.is_new
-        return self.view.detail is not None and current not in map(
-            built.get, ("committees", "decisions", "minute_book")
-        )
+        return self.view.detail is not None and current is not built.get("decisions")
 
     def new_record(self) -> None:
-        """Open the form for a new meeting, or for a new decision or volunteer hours if those are shown."""
+        """Open the form for a new meeting, or for a new decision if those are shown."""
         if isinstance(current := self.right.currentWidget(), DecisionsView):
             current.new_decision()
-            return
-        if getattr(current, "shows_hours", False):
-            self.committees.hours.entry_requested.emit(None)
             return
         app = self.app
 
@@ -126,7 +114,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             )
 
     def go_to(self, route: Route) -> None:
-        """Open the meeting, register or action that the route names."""
+        """Open the meeting or action that the route names."""
         for tool in MEETING_TOOLS.enabled(self.context.features):
             if isinstance(route, tool.route):
                 self._call_when_loaded(partial(self.record_actions.open_tool_for_nearest_meeting, tool))
@@ -143,12 +131,6 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
                 self._call_when_loaded(self.record_actions.print_attendance)
             case CertifiedExtractRoute():
                 self._call_when_loaded(self._ask_extract)
-            case DecisionsRoute(only_late):
-                self._list_query.call_when_loaded(self.show_late_decisions if only_late else self.show_decisions)
-            case MinuteBookRoute():
-                self._list_query.call_when_loaded(self.show_minute_book)
-            case CommitteesRoute():
-                self._list_query.call_when_loaded(partial(self.show_committees, route=route))
 
     def _go_to_meeting(self, meeting_id: int | None, step: MeetingStep) -> None:
         if meeting_id is not None:
@@ -189,15 +171,15 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         self.show_new(meeting_id)
 
     def on_meeting_clicked(self, row: object) -> None:
-        """Leave the committees, decisions or minute book when the already selected meeting is clicked."""
+        """Leave the decisions when the already selected meeting is clicked."""
         is_shown = isinstance(row, MeetingRow) and self.view.detail is not None and row.id == self.view.detail.id
-        if is_shown and isinstance(self.right.currentWidget(), (CommitteesView, DecisionsView, MinuteBookView)):
+        if is_shown and isinstance(self.right.currentWidget(), DecisionsView):
             self.show_meeting()
 
     def get_exportable_list(self) -> ExportableList:
         """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
         current = self.right.currentWidget()
-        table = current.shown_list() if isinstance(current, CommitteesView) else super().get_exportable_list()
+        table = super().get_exportable_list()
         table = table or next(map(build_exportable_list, (current or self.view).findChildren(RowTableView)), None)
         return table or ExportableList(
             title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows()
@@ -326,42 +308,11 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
         was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
-        self.update_list_visibility()
+        self.list.setHidden(is_writing)
         for live in (self._list_query, self._meeting_query):
             live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
             if was_writing and not is_writing:
                 live.refresh()
-
-    def update_list_visibility(self) -> None:
-        """Hide the meeting list beside the minutes editor, and beside the volunteer hours in a narrow window."""
-        is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "shows_hours", False)
-        if self.list.isHidden() != (is_hidden := self._is_editing_minutes or is_crowded):
-            self.list.setHidden(is_hidden)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Show or hide the meeting list to suit the new width."""
-        super().resizeEvent(event)
-        self.update_list_visibility()
-
-    def show_late_decisions(self) -> None:
-        """Show the late decisions of all meetings."""
-        self.right.setCurrentWidget(self.decisions)
-        self.decisions.show_late()
-        self.decisions.table.setFocus()
-
-    def show_committees(self, *, route: CommitteesRoute | None = None) -> None:
-        """Show the committees and their members, a club's page or the volunteer hours, according to ``route``."""
-        self.right.setCurrentWidget(self.committees)
-        self.committees.go_to(route or CommitteesRoute())
-
-    def show_decisions(self) -> None:
-        """Show the decisions of all meetings."""
-        self.right.setCurrentWidget(self.decisions)
-        self.decisions.show_meeting(None)
-
-    def show_minute_book(self) -> None:
-        """Show the minute book, the list of sealed minutes."""
-        self.right.setCurrentWidget(self.minute_book)
 
     def open_menu_at(self, position: QPoint) -> None:
         """Open the actions menu of the meeting shown at a screen position."""
@@ -377,10 +328,6 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.list.entered.connect(lambda _row: page.view.main.setFocus())
     page.list.create_requested.connect(page.new_record)
     page.list.edit_requested.connect(page.edit_record)
-    page.list.committees_requested.connect(page.show_committees)
-    page.list.decisions_requested.connect(page.show_decisions)
-    page.list.minute_book_requested.connect(page.show_minute_book)
-    page.list.route_requested.connect(page.context.go_to)
     page.list.menu_requested.connect(page.open_menu_at)
     view = page.view
     for tool in MEETING_TOOLS.enabled(page.context.features):

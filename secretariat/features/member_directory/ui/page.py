@@ -14,7 +14,6 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import (
     ApplicantsRoute,
-    ChartersRoute,
     DuplicatesRoute,
     EventRoute,
     MeetingRoute,
@@ -235,7 +234,6 @@ class MembersPage(BaseMembersPage):
         toolbar.archived_requested.connect(filtering.show_archived)
         toolbar.columns_requested.connect(view.show_columns_menu)
         toolbar.new_requested.connect(self.new_record)
-        toolbar.charters.clicked.connect(lambda: self.context.go_to(ChartersRoute()))
         self.model.shown_changed.connect(self._on_visible_rows_changed)
         view.current_changed.connect(self._on_current_row_changed)
         view.selection_count.connect(self.footer_controller.show_selection_count)

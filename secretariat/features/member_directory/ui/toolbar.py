@@ -62,10 +62,7 @@ class MembersToolbar(Toolbar):
         self.columns = icon_button("columns", _("Choose the columns"))
         self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N")
         self.add_left(self.search, 8, self.chips, self._separator, *self.fields.values())
-        tooltip = _("Pledges: charters and manifestos")
-        self.charters = icon_button("sign", tooltip)
-        self._charters_named = button(_("Pledges"), "quiet", icon="sign", on=self.charters.click, tip=tooltip)
-        self.add_right(self._charters_named, self.charters, self.columns, self.new)
+        self.add_right(self.columns, self.new)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._connect()
 
@@ -131,9 +128,6 @@ class MembersToolbar(Toolbar):
             self._update_chip_texts(hidden)
         space = self.width() - self._compute_required_width(hidden, 0)
         self.search.setFixedWidth(max(132, min(248, space)))
-        is_named = space - 248 >= self._charters_named.sizeHint().width() - self.charters.sizeHint().width()
-        self._charters_named.setVisible(is_named)
-        self.charters.setVisible(not is_named)
         for key in STATES:
             self.chips.chip(key).setVisible(key not in hidden or key == self.chips.current())
         for key in _DEDICATED_CHIPS:
@@ -143,7 +137,7 @@ class MembersToolbar(Toolbar):
         visible_chips = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
         visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
         chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
-        buttons_width = sum(widget.sizeHint().width() + 8 for widget in (self.charters, self.columns, self.new))
+        buttons_width = sum(widget.sizeHint().width() + 8 for widget in (self.columns, self.new))
         return 32 + search_width + 16 + chips + 9 + buttons_width + 8
 
     def _update_chip_texts(self, hidden: set[str]) -> None:

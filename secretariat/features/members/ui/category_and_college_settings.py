@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
@@ -27,10 +27,9 @@ if TYPE_CHECKING:
 class CategoriesSection(SettingsSection):
     """Show one card per category and college. Those in use cannot be removed."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Categories and colleges"),
             _("A category decides the scale of dues and the right to vote; a college groups voters for elections."),
         )

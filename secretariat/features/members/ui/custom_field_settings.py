@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QLineEdit
 
@@ -25,10 +25,9 @@ if TYPE_CHECKING:
 class CustomFieldsSection(SettingsSection):
     """Show one card per custom field, each with its own Save button."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Fields of the association"),
             _(
                 "What you want to know of your members and no field holds yet: it is typed on their record, and can be "

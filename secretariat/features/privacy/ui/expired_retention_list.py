@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from PySide6.QtCore import Qt
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
 from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
@@ -25,10 +25,9 @@ _EXPIRED, _UPCOMING = "over", "next"
 class ExpiredRetentionSection(PrivacySection):
     """Propose expired people, already ticked, for erasure; nothing is erased automatically."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("List of the year"),
             _(
                 "The law does not let you keep for ever those who left. Untick who must stay; you are told what is "
@@ -45,7 +44,7 @@ class ExpiredRetentionSection(PrivacySection):
         self.model = RowTableModel((checkbox_column(self._is_ticked), *PERSON_COLUMNS))
         self.view = CheckableTableView(self.model, self._is_ticked, row_height=46, lead=12, name=_("List of the year"))
         fill_remaining_height(self.view)
-        self.view.activated_row.connect(lambda row: self.dialog.show_person(row.id))
+        self.view.activated_row.connect(lambda row: context.go_to(PersonalDataRoute(row.id)))
         self.view.ticked.connect(self._tick)
         self.empty = label("", "small", wrap=True)
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)

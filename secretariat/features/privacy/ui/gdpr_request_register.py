@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.routes import DataRequestsRoute, PersonalDataRoute, Route
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow
 from secretariat.features.privacy.text import format_request_state
@@ -26,10 +27,9 @@ if TYPE_CHECKING:
 class GdprRequestsSection(PrivacySection):
     """List GDPR requests; ``wanted`` is the id to select once the list is loaded."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Requests received"),
             _(
                 "Anybody may ask for a copy of their data, or to have them corrected or erased. You have one month to "
@@ -55,6 +55,11 @@ class GdprRequestsSection(PrivacySection):
 
     def load(self) -> None:
         self.run_query(_load_data, self._show_data)
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, DataRequestsRoute):
+            self.wanted = route.request_id
+        super().go_to(route)
 
     def take_focus(self) -> None:
         (self.view if self.model.rows or self.is_read_only else self.add).setFocus(Qt.FocusReason.OtherFocusReason)
@@ -121,7 +126,7 @@ class GdprRequestsSection(PrivacySection):
         namesakes = [person for person in self._people or () if is_same_name(row.name, person.name)]
         namesakes = [person for person in namesakes if person.email == row.email.casefold()] or namesakes
         if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
-            self.dialog.show_person(person_id)
+            self.context.go_to(PersonalDataRoute(person_id))
         elif namesakes:
             self.show_hint(_("Several people bear this name: look for the right one under “One person”."))
         else:

@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import WriteToMembersRoute
+from secretariat.core.routes import PersonalDataRoute, Route, WriteToMembersRoute
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.privacy.rows import DataSubjectRow, PersonalDataDossier
 from secretariat.features.privacy.rules import ACCESS_ANSWER_KIND
@@ -30,8 +30,8 @@ from secretariat.ui.widgets.table_view import RowTableView
 class PersonalDataBrowserSection(PrivacySection):
     """Show either the list of people or the data of one person."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
-        super().__init__(context, window, _("One person"))
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context, _("One person"))
         self.person_id: int | None = None
         self.dossier: PersonalDataDossier | None = None
         self.about = label(
@@ -71,6 +71,11 @@ class PersonalDataBrowserSection(PrivacySection):
             self.run_query(lambda app: app.privacy.people(), self._show_people)
         else:
             self.run_query(lambda app: app.privacy.dossier(person_id), self._show_dossier)
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, PersonalDataRoute) and route.person_id is not None:
+            self.open_person(route.person_id)
+        super().go_to(route)
 
     def open_person(self, person_id: int | None) -> None:
         """Show one person's data, or the list if ``person_id`` is None."""
@@ -164,7 +169,7 @@ class PersonalDataBrowserSection(PrivacySection):
             )
 
     def _compose_answer(self) -> None:
-        self.dialog.close_and_navigate(WriteToMembersRoute((self._get_person().id,), ACCESS_ANSWER_KIND))
+        self.context.go_to(WriteToMembersRoute((self._get_person().id,), ACCESS_ANSWER_KIND))
 
     def _erase(self) -> None:
         open_erasure_dialog(self, self.context, (self._get_person(),), then=self.on_escape)

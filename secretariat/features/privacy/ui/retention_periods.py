@@ -20,10 +20,9 @@ if TYPE_CHECKING:
 class RetentionPeriodsSection(FormSection):
     """Show a number of years per retention category, with the default below it."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Times of keeping"),
             _(
                 "In years, from the last dealings with the person: departure, payment, event or "
@@ -57,9 +56,6 @@ class RetentionPeriodsSection(FormSection):
     def _show_years(self, years: Mapping[RetentionCategory, int]) -> None:
         self._years = years
         self.fill({str(category): n for category, n in years.items()})
-
-    def on_escape(self) -> bool:
-        return False
 
     def build_command(self, values: dict[str, Any]) -> SaveRetentionYears:
         """Build the command that saves each category's retention period in years."""

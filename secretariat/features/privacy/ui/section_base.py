@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
-
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.routes import Route
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row, set_shown, wrap_layout
 from secretariat.ui.widgets.table_column import TableColumn
-
-if TYPE_CHECKING:
-    from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 
 PERSON_COLUMNS = (
     TableColumn(
@@ -48,13 +44,15 @@ def fill_remaining_height(view: QWidget) -> None:
 class PrivacySection(SettingsSection):
     """Base of sections with a fixed button footer; editing buttons are hidden when read-only."""
 
-    def __init__(self, context: UiContext, window: Any, title: str, text: str = "") -> None:
-        super().__init__(context, window, title, text)
+    def __init__(self, context: UiContext, title: str, text: str = "") -> None:
+        super().__init__(context, title, text)
         self.is_read_only = self.app.store.is_read_only
 
-    @property
-    def dialog(self) -> PrivacyDialog:
-        return cast("PrivacyDialog", self.window())
+    def go_to(self, route: Route) -> None:
+        self.take_focus()
+
+    def activate(self) -> None:
+        self.take_focus()
 
     def add_footer(self, *items: QWidget | None) -> QWidget:
         """Add a row of buttons under a separator; ``None`` divides left from right."""
@@ -71,10 +69,6 @@ class PrivacySection(SettingsSection):
         """Show an informational message in the section's strip."""
         self.strip.set_result("info", text)
         self.strip.show()
-
-    def on_escape(self) -> bool:
-        """Handle Escape; return True if handled, or False to let the dialog close."""
-        return False
 
     def show_pending_drafts(self) -> None:
         """Do nothing: a closed form restores its draft when it is reopened."""

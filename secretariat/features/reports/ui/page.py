@@ -15,7 +15,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import HomeRoute, MeetingRoute, Route, YearPortraitRoute, YearReportRoute
+from secretariat.core.routes import MeetingRoute, Route, YearPortraitRoute, YearReportRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.rows import AnnualReport, ReportDetail
 from secretariat.features.reports.text.suggested_sentences import has_outdated_numbers
@@ -54,7 +54,6 @@ class ReportPage(Page):
         self.setLayout(column(head, (self._body, 1), spacing=0))
         self._edge.hide()
         for pressed, call in (
-            (head.back, lambda: context.go_to(HomeRoute())),
             (head.changed, lambda: self.open_drill_down(CHANGED)),
             (head.years, lambda: self._open_menu(head.years, self.build_years_menu)),
             (head.excel, self.write_workbook),

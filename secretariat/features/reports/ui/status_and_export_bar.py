@@ -42,8 +42,7 @@ class ReportHeaderBar(Panel):
 
     def __init__(self) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
-        self.back = icon_button("back", _("Back to Home"))
-        self.title, self.subtitle, self.pill = label(_("Year’s report"), "title"), ElidedLabel("", "small"), Pill()
+        self.title, self.subtitle, self.pill = label(_("Activity report"), "title"), ElidedLabel("", "small"), Pill()
         self._subtitle_parts: tuple[str, ...] = ()
         self.years = icon_button("down", _("Other years and versions"), compact=True)
         self.changed = button("", "link", icon="alert", compact=True)
@@ -59,8 +58,7 @@ class ReportHeaderBar(Panel):
         titles = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
         bar = wrap_layout(
             row(
-                self.back,
-                2,
+                12,
                 (titles, 1),
                 self.changed,
                 self.compared,

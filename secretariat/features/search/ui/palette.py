@@ -21,6 +21,7 @@ from secretariat.features.search.ui.preview_panel import WIDTH, SearchPreviewPan
 from secretariat.features.search.ui.results_layout import PaletteResultsLayout
 from secretariat.features.search.ui.results_view import PaletteResultsView
 from secretariat.features.search.ui.shortcut_hints import PaletteKeyHints, build_key_hint
+from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -42,8 +43,9 @@ class SearchPalette(QWidget):
 
     _window: Any = None  # Qt still sends events while Python collects the window
 
-    def __init__(self, context: UiContext, window: Any) -> None:
-        super().__init__(window)
+    def __init__(self, context: UiContext, host: SearchHost) -> None:
+        super().__init__(host.window)
+        self._host = host
         self.hide()
         self._context = context
         self._previous_focus: QWidget | None = None
@@ -51,7 +53,7 @@ class SearchPalette(QWidget):
         self._group: SearchGroup | None = None  # the active filter
         self._is_user_selection = self._is_preview_only = False
         self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
-        self.controller = PaletteController(context, self, window.menus)
+        self.controller = PaletteController(context, self, host.list_menu_commands)
         self.field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
         self.field.setPlaceholderText(_("A name, a number, a word of the minutes, what you want to do"))
         self.field.setAccessibleName(self.field.placeholderText())
@@ -96,7 +98,7 @@ class SearchPalette(QWidget):
         self.frame.add(self._head, divider_line(), (middle, 1), divider_line(), self.keys)
         self._preview_timer = make_debounce_timer(self, _PREVIEW_DELAY_MS, self._update_preview)
         self._clear_timer = make_debounce_timer(self, _QUERY_LIFETIME_MS, self.field.clear)
-        self._window = window
+        self._window = host.window
         self._connect()
 
     def _connect(self) -> None:
@@ -111,7 +113,7 @@ class SearchPalette(QWidget):
         self.preview.note_requested.connect(self.note_call)
         self.preview.follow_up_requested.connect(self._open_follow_up)
         self.preview.height_changed.connect(self._update_layout)
-        self._window.stack.currentChanged.connect(self.dismiss)
+        self._host.pages.currentChanged.connect(self.dismiss)
         self._window.installEventFilter(self)
 
     def open(self, text: str = "") -> None:
@@ -121,7 +123,7 @@ class SearchPalette(QWidget):
             self._clear_timer.stop()
             self._show_all()
             self.controller.update_index()
-            self.controller.set_current_record(self._window.current_page().build_current_record_menu())
+            self.controller.set_current_record(self._host.get_current_page().build_current_record_menu())
             self.setGeometry(self._window.rect())
             self.show()
             self.raise_()
@@ -146,11 +148,11 @@ class SearchPalette(QWidget):
         self._preview_timer.stop()
         self._clear_timer.start()
         before, self._previous_focus = self._previous_focus, None
-        if before is not None and isValid(before) and before.isVisible() and before is not self._window.header.search:
+        if before is not None and isValid(before) and before.isVisible() and before is not self._host.field:
             before.setFocus()
         else:
-            self._window.current_page().setFocus()
-            self._window.current_page().activate()
+            self._host.get_current_page().setFocus()
+            self._host.get_current_page().activate()
 
     # Searching
 

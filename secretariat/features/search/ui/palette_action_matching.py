@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QMenu
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_day_month
+from secretariat.core.registry import get_features
 from secretariat.core.routes import (
     LateDuesRoute,
     MeetingRoute,
@@ -21,7 +22,6 @@ from secretariat.core.routes import (
     Route,
     SavedListRoute,
     SendRemindersRoute,
-    WindowRoute,
     WriteToParticipantsRoute,
 )
 from secretariat.features.dashboard.ui.page import list_meetings_to_convene
@@ -43,9 +43,8 @@ from secretariat.features.search.rules.tokens_and_word_variants import (
     tokenize,
 )
 from secretariat.features.search.ui.palette_commands import DEFAULT_PALETTE_ROUTES, PALETTE_COMMANDS
-from secretariat.ui.shell.main_window_menus import ACTIONS, Menus
-from secretariat.ui.shell.page_registry import get_page_spec_for_route
-from secretariat.ui.widgets.basic_controls import format_shortcut
+from secretariat.hookspecs.window import MenuCommand, find_page
+from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
 
 _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
 _NO_PREFIX = 99
@@ -175,7 +174,7 @@ def load_dynamic_actions(app: Application) -> DynamicPaletteActions:
 
 
 def collect_palette_actions(
-    menus: Menus, dynamic: DynamicPaletteActions, record_actions: Sequence[PaletteAction] = ()
+    menus: Sequence[MenuCommand], dynamic: DynamicPaletteActions, record_actions: Sequence[PaletteAction] = ()
 ) -> PaletteActionIndex:
     """Collect all palette actions by priority: today's first, those that only give instructions last."""
     commands = [
@@ -208,30 +207,19 @@ def collect_palette_actions(
 
 
 def _get_tab_label(route: Route) -> str:
-    return _("Association") if isinstance(route, WindowRoute) else _(get_page_spec_for_route(route).label)
+    page = find_page(route, get_features())
+    return _(page.label) if page is not None else _("Association")
 
 
-def _iter_menu_actions(menus: Menus) -> Iterator[PaletteAction]:
-    declared = {spec.name: spec for spec in ACTIONS}
-    for name, action in menus.actions.items():
-        entry = declared.get(name)
-        if action.isEnabled() and name != "find_everywhere":
-            keys = format_shortcut(action.shortcut().toString())
-            yield PaletteAction(
-                title=_strip_menu_markup(action.text()).lstrip("123456789 "),
-                key=name,
-                keywords=action.data() or "",
-                detail=" · ".join(filter(None, (_strip_menu_markup(menus.titles[name]), keys))),
-                action=menus.actions[entry.shown_by] if entry is not None and entry.shown_by else action,
-            )
-    for title, action in menus.choices:
-        text = _("{name}: {value}", name=_strip_menu_markup(title), value=_strip_menu_markup(action.text()))
+def _iter_menu_actions(menus: Sequence[MenuCommand]) -> Iterator[PaletteAction]:
+    for command in menus:
         yield PaletteAction(
-            title=text,
-            detail=_strip_menu_markup(_("&View")),
-            keywords=_("mode display"),
-            icon="settings",
-            action=action,
+            title=command.title,
+            key=command.key,
+            keywords=command.keywords,
+            detail=command.detail,
+            icon="play" if command.key else "settings",
+            action=command.action,
         )
 
 
@@ -242,9 +230,9 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
     """
     for action in menu.actions():
         title = (
-            _("{name}: {value}", name=parent_title, value=_strip_menu_markup(action.text()))
+            _("{name}: {value}", name=parent_title, value=strip_menu_markup(action.text()))
             if parent_title
-            else _strip_menu_markup(action.text())
+            else strip_menu_markup(action.text())
         )
         if isinstance(submenu := action.menu(), QMenu):
             yield from iter_record_actions(name, submenu, title)
@@ -256,10 +244,6 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
                 action=action,
                 menu=None if action.text().endswith("…") else menu,
             )
-
-
-def _strip_menu_markup(text: str) -> str:
-    return text.replace("&&", "\0").replace("&", "").replace("\0", "&").rstrip("…")
 
 
 def list_frequent_actions(actions: Sequence[PaletteAction], uses: Mapping[str, int]) -> list[PaletteAction]:

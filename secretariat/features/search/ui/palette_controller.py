@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
 from PySide6.QtCore import QObject, Signal
@@ -27,11 +28,11 @@ from secretariat.features.search.ui.palette_action_matching import (
 )
 from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSection, build_palette_sections
 from secretariat.features.search.ui.results_layout import PaletteResultsLayout
+from secretariat.hookspecs.window import MenuCommand
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.shell.main_window_menus import Menus
 
 _MAX_GROUP_RESULTS = 500  # the heading shows the total
 _USES_SETTING = "search_uses"
@@ -52,14 +53,14 @@ class PaletteController(QObject):
 
     changed = Signal()
 
-    def __init__(self, context: UiContext, palette: QWidget, menus: Menus) -> None:
+    def __init__(self, context: UiContext, palette: QWidget, menus: Callable[[], list[MenuCommand]]) -> None:
         super().__init__(palette)
         self._context, self._palette, self._menus = context, palette, menus
         self._search = context.opened.search
         self._dynamic = DynamicPaletteActions()
         self._menu: QMenu | None = None
         self._record_actions: tuple[PaletteAction, ...] = ()
-        self._actions = collect_palette_actions(menus, self._dynamic)
+        self._actions = collect_palette_actions(menus(), self._dynamic)
         self._job: Job | None = None
         self._is_index_stale = False
         self._pending_documents = 0
@@ -159,7 +160,7 @@ class PaletteController(QObject):
             self._context.settings.ui[_USES_SETTING] = uses | {hit.target.key: uses.get(hit.target.key, 0) + 1}
 
     def _on_dynamic_loaded(self, dynamic: DynamicPaletteActions) -> None:
-        self._dynamic, self._actions = dynamic, collect_palette_actions(self._menus, dynamic, self._record_actions)
+        self._dynamic, self._actions = dynamic, collect_palette_actions(self._menus(), dynamic, self._record_actions)
         self.changed.emit()
 
     def set_current_record(self, record_menu: tuple[str, QMenu] | None) -> None:
@@ -169,7 +170,7 @@ class PaletteController(QObject):
         self._menu, self._record_actions = (
             (record_menu[1], tuple(iter_record_actions(*record_menu))) if record_menu else (None, ())
         )
-        self._actions = collect_palette_actions(self._menus, self._dynamic, self._record_actions)
+        self._actions = collect_palette_actions(self._menus(), self._dynamic, self._record_actions)
 
     # Index maintenance
 

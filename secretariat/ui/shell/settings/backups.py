@@ -90,7 +90,6 @@ class BackupsSection(SettingsSection):
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
             context,
-            window,
             _("Backups"),
             _(
                 "What changed is copied while you pause and when the file is closed, then read again whole and "
@@ -98,6 +97,7 @@ class BackupsSection(SettingsSection):
                 "yourself."
             ),
         )
+        self.main_window = window
         self._state: _BackupsState | None = None
         self.now_button = button(_("Make a backup now"), icon="refresh", on=self._backup_now)
         self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)

@@ -69,13 +69,13 @@ class HistorySection(SettingsSection):
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
             context,
-            window,
             _("History"),
             _(
                 "Everything that was done in this association, newest first. An action can be undone as long as what "
                 "it touched was not changed since."
             ),
         )
+        self.main_window = window
         self.model = RowTableModel(COLUMNS)
         self.view = RowTableView(self.model, row_height=46, lead=12, name=_("History"))
         self.view.setMinimumHeight(220)

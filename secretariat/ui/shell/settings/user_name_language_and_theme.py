@@ -22,10 +22,10 @@ class WorkstationSection(SettingsSection):
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
             context,
-            window,
             _("This computer"),
             _("These settings belong to this computer; they are not part of the association's file."),
         )
+        self.main_window = window
         settings = context.settings
         self.form = FormWidget()
         self.actor = QLineEdit(settings.actor)

@@ -115,10 +115,9 @@ COLUMNS = (
 class StatutesSection(SettingsSection):
     """List the rules of a meeting kind beside the history and the editor of the selected rule."""
 
-    def __init__(self, context: UiContext, window: Any) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            window,
             _("Statutes"),
             _("The usual rules are asked in “Your statutes”. Here are the rarer ones, and those of other meetings."),
         )

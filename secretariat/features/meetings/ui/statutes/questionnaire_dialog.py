@@ -14,7 +14,7 @@ from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.routes import StatutesRoute
+from secretariat.core.routes import StatuteSettingsRoute, StatutesRoute
 from secretariat.features.association.rules.statutes_in_force import format_article
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
@@ -344,9 +344,7 @@ class StatutesDialog(StatutesDialogBase):
             attach_and_print_actions.print_rules(self._context, self, self.interview)
 
     def _open_other_rules(self) -> None:
-        from secretariat.ui.shell.settings.dialog import open_settings
-
-        self.finished.connect(lambda _result: open_settings(self._window, self._context, "statutes"))
+        self.finished.connect(lambda _result: self._context.go_to(StatuteSettingsRoute()))
         self.request_close()
 
     def request_close(self) -> None:

@@ -1,0 +1,192 @@
+"""Declare the hooks through which features fill the main window: pages, dialogs, settings, menus and help.
+
+Labels are untranslated. ``load`` functions import a screen and return its class, so that nothing loads before it is
+needed.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
+
+from secretariat.core.registry import Hook
+from secretariat.core.routes import Route
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from PySide6.QtGui import QAction
+    from PySide6.QtWidgets import QStackedWidget, QWidget
+
+    from secretariat.application import Application
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
+    from secretariat.ui.page_base import Page
+
+R = TypeVar("R", bound=Route)
+
+
+class Tab(enum.StrEnum):
+    """List the window's tabs, in order. A tab without pages is hidden."""
+
+    HOME = "home"
+    MEMBERS = "members"
+    DUES = "dues"
+    EVENTS = "events"
+    MEETINGS = "meetings"
+    MAIL = "mail"
+    NETWORK = "network"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PageSpec:
+    """Declare a page and its sub-tab.
+
+    Attributes:
+        key: Name of the page, unique in the program.
+        tab: None for a page that fills the window and is reached only by its routes.
+        routes: Types of the routes that it shows, with their subclasses unless another page names them.
+        load: Specs with the same function are sub-tabs of one page; see ``Page.show_subtab``.
+        count: Reads the number shown after the label, in a worker thread. Zero is not shown.
+        help: Help page that F1 opens, by default the one named after the key or else the tab.
+    """
+
+    key: str
+    tab: Tab | None
+    label: str
+    routes: tuple[type[Route], ...]
+    load: Callable[[], Callable[[UiContext], Page]]
+    count: Callable[[Application], int] | None = None
+    help: str = ""
+
+
+PAGES: Hook[PageSpec] = Hook()
+"""The ``order`` places the page among the sub-tabs of its tab."""
+
+
+@dataclass(frozen=True, slots=True)
+class DialogSpec(Generic[R]):
+    """Declare the function that opens a dialog over the window for the routes of one type."""
+
+    route: type[R]
+    open: Callable[[QWidget, UiContext, R], object]
+
+
+DIALOGS: Hook[DialogSpec[Any]] = Hook()
+"""Dialogs opened by a ``WindowRoute``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SectionSpec:
+    """Declare a section of the settings.
+
+    Attributes:
+        routes: Types of the routes that open it; they are passed to ``SettingsSection.go_to``.
+        heading: Title above the consecutive sections that share it.
+    """
+
+    key: str
+    label: str
+    icon: str
+    load: Callable[[], Callable[[UiContext], SettingsSection]]
+    routes: tuple[type[Route], ...] = ()
+    heading: str = ""
+
+
+SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()
+"""Sections are listed after « Ce poste ». Those with a heading come last, after the backups and the history."""
+
+
+class Menu(enum.Enum):
+    """List the menus that features can add to."""
+
+    FILE = enum.auto()
+    ASSOCIATION = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MenuEntry:
+    """Declare a menu entry that opens a route.
+
+    Attributes:
+        text: Label with its mnemonic.
+        keywords: Further terms by which the global search finds the entry.
+    """
+
+    name: str
+    menu: Menu
+    text: str
+    route: Route
+    keys: tuple[str, ...] = ()
+    keywords: str = ""
+
+
+MENU_ENTRIES: Hook[MenuEntry] = Hook()
+"""Entries of the menu bar, enabled while an association is open."""
+
+
+@dataclass(frozen=True, slots=True)
+class FileOpener:
+    """Declare what to do with a file that is opened or dropped on the window. Suffixes are lower case, with a dot."""
+
+    suffixes: tuple[str, ...]
+    open: Callable[[UiContext, Path], object]
+
+
+FILE_OPENERS: Hook[FileOpener] = Hook()
+"""A file that no opener takes is imported as a list of members."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MenuCommand:
+    """Describe an enabled menu entry to the global search, with translated texts.
+
+    Attributes:
+        key: Name for counting uses; empty for a choice such as a theme.
+        detail: Its menu and shortcut.
+    """
+
+    key: str
+    title: str
+    detail: str
+    keywords: str
+    action: QAction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SearchHost:
+    """Hold the parts of the main window that the global search uses. ``field`` is the header's search field."""
+
+    window: QWidget
+    pages: QStackedWidget
+    field: QWidget
+    get_current_page: Callable[[], Page]
+    list_menu_commands: Callable[[], list[MenuCommand]]
+
+
+class GlobalSearch(Protocol):
+    """Describe the widget that Ctrl+K opens."""
+
+    def open(self, text: str = "") -> None:
+        """Show the search with an initial text."""
+
+    def hide(self) -> None: ...
+
+    def deleteLater(self) -> None: ...
+
+
+GLOBAL_SEARCH: Hook[Callable[[UiContext, SearchHost], GlobalSearch]] = Hook()
+"""Build the global search. The window uses the first one."""
+
+
+def find_page(route: Route, features: Collection[str]) -> PageSpec | None:
+    """Return the page that shows a route, or None if there is none or its feature is switched off."""
+    spec = _find_closest(route, PAGES.all())
+    return spec if spec in PAGES.enabled(features) else None
+
+
+def _find_closest(route: Route, pages: Iterable[PageSpec]) -> PageSpec | None:
+    by_route = {route_type: spec for spec in pages for route_type in spec.routes}
+    return next((by_route[route_type] for route_type in type(route).__mro__ if route_type in by_route), None)
