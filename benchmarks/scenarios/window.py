@@ -12,12 +12,12 @@ from statistics import median
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QLineEdit
+from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS
 
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
 from secretariat.core.routes import DuesRoute, LiveMeetingRoute
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS
 
 _QUERIES = ("atel", "martin", "niort", "data", "xyz")
 _SECONDS_BETWEEN_KEYS = 0.15

@@ -174,7 +174,7 @@ class GlobalSearch(Protocol):
 
     def hide(self) -> None: ...
 
-    def deleteLater(self) -> None: ...
+    def deleteLater(self) -> None: ...  # noqa: N802
 
 
 GLOBAL_SEARCH: Hook[Callable[[UiContext, SearchHost], GlobalSearch]] = Hook()

@@ -12,10 +12,10 @@ from PySide6.QtGui import QAction, QContextMenuEvent, QGuiApplication, QKeySeque
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QPushButton
 from pytestqt.qtbot import QtBot
+from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.widgets.basic_controls import format_shortcut
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState

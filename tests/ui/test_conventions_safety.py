@@ -17,12 +17,12 @@ from babel.messages.pofile import read_po
 from PySide6.QtCore import QCoreApplication, QRect
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
+from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
 from secretariat.ui.shell.main_window import MIN_WINDOW_SIZE, MainWindow
-from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
     attribute_name,

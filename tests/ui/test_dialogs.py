@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
+from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 from shiboken6 import isValid
 
 from secretariat.core.routes import (
@@ -58,7 +59,6 @@ from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
-from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 from secretariat.features.recurrence.ui.repeat_event_dialog import RepeatDialog
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.dialogs.base import ModalDialog

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
+from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 
 import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
 import secretariat.features.association.ui.identity_settings
@@ -163,7 +164,6 @@ from secretariat.features.newsletter.models import Tender
 from secretariat.features.press.models import PressContact
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
-from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 from secretariat.features.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog
+from secretariat.ui.shell.page_registry import get_page_spec_for_route
 
 from secretariat.core import routes
 from secretariat.core.routes import (
@@ -22,7 +23,6 @@ from secretariat.features.dues.commands import IssueInvoices
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import Channel
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import get_page_spec_for_route
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
 

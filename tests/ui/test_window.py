@@ -12,12 +12,12 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMenu, QWidget
 from pytestqt.qtbot import QtBot
+from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.i18n import _
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.shell.welcome_page import WelcomePage
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

@@ -15,6 +15,7 @@ from PySide6.QtWidgets import (
     QPushButton,
     QWidget,
 )
+from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 
 import secretariat.features.bank.ui.split_editor
 import secretariat.features.events.ui.registration_and_ticket_forms
@@ -101,7 +102,6 @@ from secretariat.features.members.ui.shared.consent_history_and_dialog import op
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
-from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.task_and_note_dialogs import (

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from PySide6.QtWidgets import QWidget
+from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 
 from secretariat.application import Application
 from secretariat.core.routes import (
@@ -44,7 +45,6 @@ from secretariat.features.meetings.ui.statutes.questionnaire_dialog import Statu
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
-from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.dialog import SettingsDialog, open_settings
 from tests.helpers.services.bank_sample import import_bank_lines

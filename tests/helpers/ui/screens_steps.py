@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
+from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.routes import DuesRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import TABS
 from secretariat.ui.shell.settings.dialog import SECTIONS, SettingsDialog
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach

@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtCore import QCoreApplication
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
+from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
 
 from secretariat import bootstrap
 from secretariat.core.routes import (
@@ -35,7 +36,6 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_wizard import NewAssociationWizard, ask_new_association
-from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
 from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning

@@ -8,6 +8,7 @@ import threading
 import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
+from secretariat.ui.shell.page_registry import TABS, get_page_spec_for_route
 
 from secretariat.core.routes import (
     LiveMeetingRoute,
@@ -25,7 +26,6 @@ from secretariat.features.members.rules import State
 from secretariat.features.search.rules import SearchGroup
 from secretariat.features.search.ui.palette_commands import PALETTE_COMMANDS
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.page_registry import TABS, get_page_spec_for_route
 from secretariat.ui.widgets.subtabs import SubTabs
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
