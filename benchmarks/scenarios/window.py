@@ -12,11 +12,11 @@ from statistics import median
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QLineEdit
-from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS
 
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
 from secretariat.core.routes import DuesRoute, LiveMeetingRoute
+from secretariat.hookspecs.window import PAGES
 from secretariat.ui.shell.main_window import MainWindow
 
 _QUERIES = ("atel", "martin", "niort", "data", "xyz")
@@ -28,14 +28,14 @@ def time_first_visits(file: str) -> dict[str, float]:
 
     def scenario(window: MainWindow) -> dict[str, float]:
         freezes = {"home": wait_until_idle(window)}
-        for tab in (*TABS, *PAGES_WITHOUT_TAB):
-            if tab.key == "sitting":
+        for spec in PAGES.enabled(window.context.features):
+            if spec.key == "sitting":
                 QTimer.singleShot(0, partial(window.go_to, _find_sitting(window)))
-            elif tab.key != "home":
-                QTimer.singleShot(0, partial(window.show_tab, tab.key))
+            elif spec.key != "home":
+                QTimer.singleShot(0, partial(window.show_page, spec.key))
             else:
                 continue
-            freezes[tab.key] = wait_until_idle(window)
+            freezes[spec.key] = wait_until_idle(window)
         return freezes
 
     return run_program(["open", file], scenario)

@@ -58,7 +58,7 @@ class QtInScreens(_ViolationList):
             if _is_screen(importer) or importer in ("secretariat.__main__", "secretariat.selftest"):
                 continue
             declares_screens = importer.endswith(".hooks") or importer.startswith("secretariat.hookspecs.")
-            if imported == "PySide6" or (_is_screen(imported) and not declares_screens):
+            if (imported == "PySide6" or _is_screen(imported)) and not declares_screens:
                 yield f"{importer} -> {imported}"
 
 

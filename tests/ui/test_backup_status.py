@@ -12,7 +12,6 @@ from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.ui.shell.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.backups import BackupsSection
-from secretariat.ui.shell.settings.dialog import open_settings
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -23,7 +22,7 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     stick = home / "CLE USB"
     stick.mkdir()
     monkeypatch.setattr("secretariat.ui.shell.settings.backups.ask_folder", lambda *_given: stick)
-    dialog = open_settings(opened, opened.context, "backups")
+    dialog = opened.show_settings("backups")
     settle(opened)
     (section,) = dialog.findChildren(BackupsSection)
     hands.click(section.mirror_button)

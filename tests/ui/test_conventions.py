@@ -12,7 +12,6 @@ from PySide6.QtGui import QAction, QContextMenuEvent, QGuiApplication, QKeySeque
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QPushButton
 from pytestqt.qtbot import QtBot
-from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.ui.shell.main_window import MainWindow
@@ -21,7 +20,7 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.table_view import ColumnChooser, RowTableView
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import list_page_keys, settle
 
 # Where the lists of the program stand: tab, and how to show the list from its page.
 LISTS = ("members", "dues", "payments", "events")
@@ -72,8 +71,8 @@ def test_keys_have_their_french_names(window: MainWindow, key: str, in_menus: st
 
 
 def test_no_key_does_two_things_wherever_one_is(opened: MainWindow) -> None:
-    for tab in TABS:
-        opened.show_tab(tab.key)
+    for tab in list_page_keys():
+        opened.show_page(tab)
         settle(opened)
         keys = [
             key.toString()
@@ -86,7 +85,7 @@ def test_no_key_does_two_things_wherever_one_is(opened: MainWindow) -> None:
             for shortcut in opened.findChildren(QShortcut)
             if shortcut.context() is Qt.ShortcutContext.WindowShortcut
         ]
-        assert [key for key, count in Counter(keys).items() if key and count > 1] == [], tab.key
+        assert [key for key, count in Counter(keys).items() if key and count > 1] == [], tab
 
 
 def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) -> None:
@@ -97,9 +96,9 @@ def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) 
     qtbot.waitUntil(opened.search_palette.field.hasFocus)
 
 
-@pytest.mark.parametrize("tab", [tab.key for tab in TABS])
+@pytest.mark.parametrize("tab", list_page_keys())
 def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(opened: MainWindow, tab: str) -> None:
-    opened.show_tab(tab)
+    opened.show_page(tab)
     settle(opened)
     assert_accessible(opened.centralWidget())
     controls = opened.centralWidget().findChildren(QAbstractButton)
@@ -247,7 +246,7 @@ def empty(window: MainWindow, home: Path, qtbot: QtBot) -> MainWindow:
 
 @pytest.mark.parametrize("tab", ["members", "dues", "events", "meetings"])
 def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty: MainWindow, tab: str) -> None:
-    empty.show_tab(tab)
+    empty.show_page(tab)
     settle(empty)
     page = empty.current_page()
     assert page is not None

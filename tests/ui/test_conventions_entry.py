@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SettingsDialog, open_settings
+from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
@@ -26,7 +26,7 @@ def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWid
     """Each of the program's forms, open in the real window; what it records goes nowhere."""
     name = request.param
     if name in ("association", "seat"):
-        open_settings(opened, opened.context, name)
+        opened.show_settings(name)
     else:
         tab = {"member": "members", "payment": "dues", "event": "events", "meeting": "meetings"}[name]
         opened.show_tab(tab)

@@ -17,7 +17,6 @@ from babel.messages.pofile import read_po
 from PySide6.QtCore import QCoreApplication, QRect
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
-from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.ui.context import UiContext
@@ -30,7 +29,7 @@ from tests.helpers.discovery import (
     list_calls,
 )
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.windows import preview_shown, settle
+from tests.helpers.ui.windows import list_page_keys, preview_shown, settle
 
 FRENCH = Path(__file__).parents[2] / "resources" / "locale" / "fr.po"
 
@@ -38,9 +37,9 @@ FRENCH = Path(__file__).parents[2] / "resources" / "locale" / "fr.po"
 SIZES = ((1366, 768), (1366, 688), (1092, 614), (1097, 617), (960, 540), (910, 512), MIN_WINDOW_SIZE)
 
 
-@pytest.mark.parametrize("tab", [tab.key for tab in TABS])
+@pytest.mark.parametrize("tab", list_page_keys())
 def test_nothing_is_cut_at_any_size_or_in_the_dark(opened: MainWindow, tab: str) -> None:
-    opened.show_tab(tab)
+    opened.show_page(tab)
     settle(opened)
     for scheme in ("light", "dark"):
         opened.choose_theme(scheme)
@@ -112,9 +111,9 @@ def test_the_last_association_opens_at_start_unless_told_otherwise(opened: MainW
     assert opened.context.app is not None
 
 
-@pytest.mark.parametrize("tab", [tab.key for tab in TABS])
+@pytest.mark.parametrize("tab", list_page_keys())
 def test_the_demonstration_is_marked_on_every_tab(opened: MainWindow, tab: str) -> None:
-    opened.show_tab(tab)
+    opened.show_page(tab)
     settle(opened)
     for width in (1366, 900):
         opened.resize(width, 600)
@@ -125,7 +124,7 @@ def test_the_demonstration_is_marked_on_every_tab(opened: MainWindow, tab: str) 
 
 @pytest.mark.parametrize("tab", ["members", "dues", "events", "meetings"])
 def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainWindow, home: Path, tab: str) -> None:
-    opened.show_tab(tab)
+    opened.show_page(tab)
     settle(opened)
     names: list[str] = []
     target = home / "liste"

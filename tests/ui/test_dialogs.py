@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
-from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 from shiboken6 import isValid
 
 from secretariat.core.routes import (
@@ -203,7 +202,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     SettingsDialog: lambda window: window.show_settings(),
-    PrivacyDialog: lambda window: window.show_personal_data(),
     ErasureDialog: lambda window: open_erasure_dialog(
         window, window.context, window.context.opened.privacy.people()[:1]
     ),

@@ -16,7 +16,6 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
-from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 
 import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
 import secretariat.features.association.ui.identity_settings
@@ -74,7 +73,7 @@ import secretariat.ui
 import secretariat.ui.shell.help_and_about_dialogs
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.routes import DataRequestsRoute, NewsletterRoute
+from secretariat.core.routes import NewsletterRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
@@ -175,7 +174,6 @@ from secretariat.features.volunteering.commands import SetHourRate
 from secretariat.features.volunteering.models import VolunteerHours
 from secretariat.ui.kit.master_detail_page import build_identity_kwargs
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
 from tests.helpers.discovery import (
@@ -381,7 +379,7 @@ def edit_custom_field(window: MainWindow) -> int:
 
 def edit_settings(section: str, kind: type[Record]) -> Open:
     def opener(window: MainWindow) -> int:
-        dialog = open_settings(window, window.context, section)
+        dialog = window.show_settings(section)
         settle(window)
         if kind is Association:
             return 1
@@ -679,7 +677,7 @@ def test_what_is_typed_stays_and_overwrites_nothing(opened: MainWindow, hands: S
 
 
 def _years(window: MainWindow) -> None:
-    open_privacy(window, window.context, DataRequestsRoute()).choose("years")
+    window.show_settings("years")
 
 
 def _a_fact(ask: Callable[[MinutesLocation], object]) -> WindowAction:

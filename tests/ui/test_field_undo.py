@@ -13,7 +13,6 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -75,7 +74,7 @@ def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
 
 
 def a_category(window: MainWindow, hands: SimulatedUser) -> QWidget:
-    dialog = open_settings(window, window.context, "categories")
+    dialog = window.show_settings("categories")
     settle(window)
     next(button for button in dialog.findChildren(QPushButton) if button.text() == "Ajouter un collège").click()
     hands.type("Usagers")

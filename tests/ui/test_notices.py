@@ -22,7 +22,6 @@ from secretariat.features.meetings.rules import Ballot
 from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.notice_and_progress_overlay import MARGIN, find_free_rect
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.basic_controls import KeyCap
 from tests.helpers.ui import screens_steps
 from tests.helpers.ui.screens import show
@@ -79,7 +78,7 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Sim
     """The sentence stood behind the settings, with its « Annuler »."""
     app, notice = opened.context.app, opened.overlay.notice
     assert app is not None
-    dialog = open_settings(opened, opened.context, "categories")
+    dialog = opened.show_settings("categories")
     settle(opened)
     app.members.save_college(SaveCollege(name="Usagers"))
     hands.wait(300)
@@ -119,7 +118,7 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
     opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
 ) -> None:
     """The progress of a backup, with its « Arrêter », stood behind the settings."""
-    dialog, jobs = open_settings(opened, opened.context, "backups"), opened.overlay.jobs
+    dialog, jobs = opened.show_settings("backups"), opened.overlay.jobs
     settle(opened)
     began, ended = Event(), Event()
 

@@ -30,7 +30,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.missing_database_recovery import report_missing_file
 from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
-from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
@@ -182,7 +181,7 @@ def test_a_file_can_be_put_on_the_disk_with_its_drafts(window: MainWindow, in_dr
 
 def _tagline(window: MainWindow, typed: str = "") -> str:
     """Type in the tagline setting, close without saving, and return the value that was shown."""
-    dialog = open_settings(window, window.context, "association")
+    dialog = window.show_settings("association")
     settle(window)
     section = dialog.section("association")
     assert isinstance(section, IdentitySection)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+import inspect
 from dataclasses import fields
 from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog
-from secretariat.ui.shell.page_registry import get_page_spec_for_route
 
 from secretariat.core import routes
 from secretariat.core.routes import (
@@ -22,9 +22,11 @@ from secretariat.core.routes import (
 from secretariat.features.dues.commands import IssueInvoices
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import Channel
+from secretariat.hookspecs import window as hookspecs
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import get_page_key
 
 
 def _all(kind: type[Route]) -> list[type[Route]]:
@@ -73,46 +75,30 @@ def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Simulated
         assert dialogs
     else:
         # A message to the members of the list goes on to the desk where it is written.
-        shown = "writing" if isinstance(route, routes.MessageListedMembersRoute) else get_page_spec_for_route(route).key
+        shown = "writing" if isinstance(route, routes.MessageListedMembersRoute) else get_page_key(route)
         assert opened.current_page() is opened.page(shown)
     for dialog in dialogs:
         dialog.close()
     hands.wait()
 
 
-def test_every_place_is_answered_by_its_page() -> None:
-    """A place that no page names in its « match » would show its page, and nothing else."""
-    import inspect
-
-    from secretariat.features.dues.ui.page import DuesPage
-    from secretariat.features.events.ui.page import EventsPage
-    from secretariat.features.mail.ui.page import MailPage
-    from secretariat.features.meetings.ui.page import MeetingsPage
-    from secretariat.features.member_directory.ui.page import MembersPage
-    from secretariat.ui.shell import main_window_dialog_and_theme_actions as dialog_and_theme_actions
-
-    answers = {
-        routes.MembersRoute: MembersPage,
-        routes.DuesRoute: DuesPage,
-        routes.EventsRoute: EventsPage,
-        routes.MeetingsRoute: MeetingsPage,
-        routes.MailRoute: MailPage,
-        WindowRoute: dialog_and_theme_actions,
-    }
-    for base_route, page in answers.items():
-        source = inspect.getsource(page)
-        assert base_route.__subclasses__()
-        assert not [
-            route_type.__name__ for route_type in base_route.__subclasses__() if f"{route_type.__name__}(" not in source
-        ]
+def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
+    """A route that its page does not name would show the page, and nothing else."""
+    for key in ("members", "dues", "events", "meetings", "mail"):
+        spec = next(spec for spec in hookspecs.PAGES.all() if spec.key == key)
+        source = inspect.getsource(inspect.getmodule(spec.load()))
+        elsewhere = {kind for other in hookspecs.PAGES.all() if other.load is not spec.load for kind in other.routes}
+        own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere]
+        assert own
+        assert not [kind.__name__ for kind in own if f"{kind.__name__}(" not in source]
 
 
 def test_the_late_decisions_are_shown_with_their_filter(opened: MainWindow, hands: SimulatedUser) -> None:
     opened.go_to(DecisionsRoute(only_late=True))
     hands.wait()
-    page: Any = opened.page("meetings")
-    assert page.right.currentWidget() is page.decisions
-    assert page.decisions.chips.current() == "late"
+    page: Any = opened.page("decisions")
+    assert opened.current_page() is page
+    assert page.chips.current() == "late"
 
 
 @pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])
@@ -147,7 +133,7 @@ def test_a_link_to_a_record_that_is_gone_ends_somewhere(opened: MainWindow, hand
     opened.go_to(route)
     hands.wait()
     assert not opened.context.runner.pending()
-    assert opened.current_page() is opened.page(get_page_spec_for_route(route).key)
+    assert opened.current_page() is opened.page(get_page_key(route))
 
 
 def test_a_payment_can_be_typed_on_the_first_visit_of_the_dues(opened: MainWindow, hands: SimulatedUser) -> None:

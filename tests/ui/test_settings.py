@@ -39,7 +39,7 @@ from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.shell.delete_demo import delete_demonstration
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.backups import BackupsSection
-from secretariat.ui.shell.settings.dialog import SECTIONS, SettingsDialog, open_settings
+from secretariat.ui.shell.settings.dialog import SettingsDialog, list_sections
 from secretariat.ui.shell.settings.undo_history import HistorySection
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.shell.welcome_page import WelcomePage
@@ -51,7 +51,7 @@ pytestmark = pytest.mark.leaves_home
 
 @pytest.fixture
 def settings(opened: MainWindow) -> Iterator[SettingsDialog]:
-    dialog = open_settings(opened, opened.context, "seat")
+    dialog = opened.show_settings("seat")
     settle(opened)
     yield dialog
     for left in opened.findChildren(SettingsDialog):
@@ -68,8 +68,8 @@ def _section(settings: SettingsDialog, window: MainWindow, key: str) -> Any:
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
 def test_every_section_is_whole_and_named(opened: MainWindow, size: tuple[int, int]) -> None:
     opened.resize(*size)
-    for section in SECTIONS:
-        dialog = open_settings(opened, opened.context, section.key)
+    for section in list_sections(opened, opened.context):
+        dialog = opened.show_settings(section.key)
         settle(opened)
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
@@ -77,13 +77,13 @@ def test_every_section_is_whole_and_named(opened: MainWindow, size: tuple[int, i
 
 
 def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None:
-    dialog = open_settings(window, window.context, "statutes")
+    dialog = window.show_settings("statutes")
     assert isinstance(dialog.section("seat"), WorkstationSection)
     dialog.close()
 
 
 def test_the_open_settings_change_their_section(opened: MainWindow, settings: SettingsDialog) -> None:
-    assert open_settings(opened, opened.context, "history") is settings
+    assert opened.show_settings("history") is settings
     settle(opened)
     assert isinstance(settings.stack.currentWidget(), HistorySection)
 
@@ -163,7 +163,7 @@ def _texts(widget: Any) -> str:
 
 @pytest.mark.parametrize("way", ["rule", "kind", "section", "close"])
 def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: str) -> None:
-    dialog = open_settings(opened, opened.context, "statutes")
+    dialog = opened.show_settings("statutes")
     settle(opened)
     section: StatutesSection = _section(dialog, opened, "statutes")
     section.view.select_id("documents_days")
@@ -185,7 +185,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
         _section(dialog, opened, "history")
     else:
         dialog.close()
-        dialog = open_settings(opened, opened.context, "statutes")
+        dialog = opened.show_settings("statutes")
     section = _section(dialog, opened, "statutes")
     section.view.select_id("documents_days")
     settle(opened)
@@ -327,7 +327,7 @@ def test_the_tab_key_keeps_its_way_through_cards_that_were_recorded(
 
 @pytest.mark.parametrize("way", ["section", "close"])
 def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: str) -> None:
-    dialog = open_settings(opened, opened.context, "categories")
+    dialog = opened.show_settings("categories")
     settle(opened)
     section: CategoriesSection = _section(dialog, opened, "categories")
     _type(section.categories.cards[0], "name", " bis")
@@ -344,7 +344,7 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
     section.list.cards[-1].default.click()
     if way == "close":
         dialog.close()
-        dialog = open_settings(opened, opened.context, "signatories")
+        dialog = opened.show_settings("signatories")
     section = _section(dialog, opened, "signatories")
     card = section.list.cards[-1]
     assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", True)
@@ -526,14 +526,14 @@ def test_refusing_to_restore_changes_nothing(opened: MainWindow, settings: Setti
 
 
 def test_what_was_typed_and_not_recorded_is_offered_again(opened: MainWindow) -> None:
-    dialog = open_settings(opened, opened.context, "association")
+    dialog = opened.show_settings("association")
     settle(opened)
     section = dialog.section("association")
     assert isinstance(section, IdentitySection)
     section.form.fields["tagline"].control.setText("Une ligne")  # type: ignore[attr-defined]
     section.form.changed.emit("tagline")
     dialog.close()
-    again = open_settings(opened, opened.context, "association")
+    again = opened.show_settings("association")
     settle(opened)
     section = again.section("association")
     assert isinstance(section, IdentitySection)

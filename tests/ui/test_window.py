@@ -12,11 +12,11 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMenu, QWidget
 from pytestqt.qtbot import QtBot
-from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.i18n import _
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.members.commands import SaveCollege
+from secretariat.hookspecs.window import Tab
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.welcome_page import WelcomePage
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -82,12 +82,12 @@ def test_opening_shows_the_name_the_year_and_the_mark_of_the_demonstration(opene
     assert opened.menus.actions["undo"].isEnabled()
 
 
-@pytest.mark.parametrize("index", range(len(TABS)))
+@pytest.mark.parametrize("index", range(len(Tab)))
 def test_ctrl_and_a_digit_show_a_tab(opened: MainWindow, index: int) -> None:
-    action = opened.menus.actions[f"tab:{TABS[index].key}"]
+    action = opened.menus.actions[f"tab:{list(Tab)[index]}"]
     assert action.shortcut() == QKeySequence(f"Ctrl+{index + 1}")
-    _press(opened, f"tab:{TABS[index].key}")
-    assert opened.header.tab(TABS[index].key).isChecked()
+    _press(opened, f"tab:{list(Tab)[index]}")
+    assert opened.header.tab(list(Tab)[index]).isChecked()
 
 
 def test_alt_shows_and_hides_the_menus(window: MainWindow, qtbot: QtBot) -> None:

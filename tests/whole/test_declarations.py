@@ -14,7 +14,6 @@ from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.importing.importable_fields import FIELDS
-from secretariat.ui.shell.main_window_menus import ACTIONS
 from tests.helpers.discovery import (
     find_calls,
     parse_module,
@@ -26,7 +25,6 @@ COLUMNS = {column.name for table in Base.metadata.tables.values() for column in 
 # From how many names on they are a list: two fields are a pair (« phone or mobile »).
 DECLARED = (
     (2, {*Base.metadata.tables}),
-    (2, {action.name for action in ACTIONS}),
     (3, COLUMNS | {field.key for field in FIELDS}),
 )
 

@@ -15,7 +15,6 @@ from PySide6.QtWidgets import (
     QPushButton,
     QWidget,
 )
-from secretariat.features.privacy.ui.personal_data_main_dialog import open_privacy
 
 import secretariat.features.bank.ui.split_editor
 import secretariat.features.events.ui.registration_and_ticket_forms
@@ -114,7 +113,6 @@ from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
@@ -135,7 +133,7 @@ from tests.helpers.ui.mail_page import SENDER, write_to
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
 from tests.helpers.ui.trainings import open_first_half_day
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import find_settings, settle
 
 
 def the_limits(window: MainWindow) -> None:
@@ -153,7 +151,7 @@ def company(window: MainWindow) -> MemberRow:
 
 def in_settings(section: str, button: str) -> WindowAction:
     def opener(window: MainWindow) -> None:
-        dialog = open_settings(window, window.context, section)
+        dialog = window.show_settings(section)
         settle(window)
         add = next(
             widget for widget in dialog.findChildren(QPushButton) if widget.isVisible() and widget.text() == button
@@ -351,7 +349,7 @@ def a_tender(window: MainWindow) -> None:
 
 
 def in_identity(window: MainWindow) -> None:
-    form: FormWidget = open_settings(window, window.context, "association").section("association").form  # type: ignore[attr-defined]
+    form: FormWidget = window.show_settings("association").section("association").form  # type: ignore[attr-defined]
     settle(window)
     form.focus("tagline")
     fill(form.fields["tagline"].control, date.today(), 0)
@@ -384,7 +382,8 @@ def the_versions(window: MainWindow) -> None:
 
 def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWindow], Any]) -> WindowAction:
     def opener(window: MainWindow) -> None:
-        dialog = open_privacy(window, window.context, make_route(window))
+        window.go_to(make_route(window))
+        dialog = find_settings(window)
         settle(window)
         step(dialog.stack.currentWidget())
 
@@ -532,7 +531,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (RecordEditCard, in_settings("signatories", "Ajouter un signataire")),
         (RecordEditCard, in_settings("events", "Ajouter un type")),
         (FormSection, in_identity),
-        (StatuteRuleCard._show_form, lambda window: open_settings(window, window.context, "statutes")),
+        (StatuteRuleCard._show_form, lambda window: window.show_settings("statutes")),
     ],
 }
 ALL_OPENERS = OPENERS | RARE

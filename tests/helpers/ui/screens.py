@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from PySide6.QtWidgets import QWidget
-from secretariat.features.privacy.ui.personal_data_main_dialog import PrivacyDialog
 
 from secretariat.application import Application
 from secretariat.core.routes import (
@@ -19,7 +18,6 @@ from secretariat.core.routes import (
     DecisionsRoute,
     DuesRoute,
     DuesScalesRoute,
-    EventsRoute,
     GrantsRoute,
     HeadcountsRoute,
     HomeRoute,
@@ -32,6 +30,8 @@ from secretariat.core.routes import (
     MinuteBookRoute,
     NewDepositSlipRoute,
     NewsletterRoute,
+    PaymentsRoute,
+    PersonalDataRoute,
     PressRoute,
     ProjectsRoute,
     SendConvocationRoute,
@@ -39,19 +39,17 @@ from secretariat.core.routes import (
     YearReportRoute,
 )
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SettingsDialog, open_settings
 from tests.helpers.services.bank_sample import import_bank_lines
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import find_settings, settle
 
 ScreenOpener = Callable[[MainWindow], object]
-SECTIONS = ("statutes", "categories", "history", "backups")
+SECTIONS = ("features", "statutes", "categories", "history", "backups")
 PRIVACY = {f"privacy {key}": key for key in ("people", "requests", "lapsed", "years")}
 
 
@@ -65,13 +63,6 @@ def assembly(app: Application) -> int:
     return next(
         meeting.id for meeting in app.meetings.meetings() if "AGO" in meeting.reference and meeting.state == "draft"
     )
-
-
-def _open_payments(window: MainWindow) -> None:
-    window.go_to(DuesRoute())
-    page = window.current_page()
-    assert isinstance(page, DuesPage)
-    page.tabs.choose("payments")
 
 
 def ensure_bank_statement(app: Application) -> None:
@@ -103,14 +94,6 @@ def _open_report(window: MainWindow) -> None:
     window.current_page().open_drill_down("events")  # type: ignore[attr-defined]
 
 
-def _find_privacy_dialog(window: MainWindow) -> PrivacyDialog:
-    return next(dialog for dialog in window.findChildren(PrivacyDialog) if dialog.isVisible())
-
-
-def _make_privacy_opener(key: str) -> ScreenOpener:
-    return lambda window: (window.go_to(DataRequestsRoute()), _find_privacy_dialog(window).choose(key))
-
-
 def _make_step_opener(step: MeetingStep) -> ScreenOpener:
     return lambda window: window.go_to(MeetingRoute(assembly(get_app(window)), step))
 
@@ -118,10 +101,11 @@ def _make_step_opener(step: MeetingStep) -> ScreenOpener:
 SCREENS: dict[str, ScreenOpener] = {
     "home": lambda window: window.go_to(HomeRoute()),
     "members": lambda window: window.go_to(MembersRoute()),
-    "events": lambda window: window.go_to(EventsRoute()),
+    "events": lambda window: window.show_page("events"),
+    "event list": lambda window: window.show_page("event_list"),
     "dues": lambda window: window.go_to(DuesRoute()),
     "debts": lambda window: window.go_to(LateDuesRoute()),
-    "payments": _open_payments,
+    "payments": lambda window: window.go_to(PaymentsRoute()),
     "pile": lambda window: window.go_to(NewDepositSlipRoute()),
     "subsidy": lambda window: window.go_to(GrantsRoute(1)),
     "subsidies": lambda window: window.go_to(GrantsRoute()),  # reopens the last grant shown
@@ -159,8 +143,8 @@ SCREENS: dict[str, ScreenOpener] = {
     "club": lambda window: window.go_to(CommitteeRoute()),
     "record": _open_member_record,
     "report": _open_report,
-    **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
-    **{name: _make_privacy_opener(key) for name, key in PRIVACY.items()},
+    **{name: lambda window, name=name: window.show_settings(name) for name in SECTIONS},
+    **{name: lambda window, key=key: window.show_settings(key) for name, key in PRIVACY.items()},
     "your statutes": lambda window: window.go_to(StatutesRoute()),
 }
 
@@ -170,9 +154,9 @@ def show(window: MainWindow, name: str) -> QWidget:
     SCREENS[name](window)
     settle(window)
     if name in SECTIONS:
-        return next(dialog for dialog in window.findChildren(SettingsDialog) if dialog.isVisible()).section(name)
+        return find_settings(window).section(name)
     if name in PRIVACY:
-        return _find_privacy_dialog(window).section(PRIVACY[name])
+        return find_settings(window).section(PRIVACY[name])
     if name == "your statutes":
         return next(dialog for dialog in window.findChildren(StatutesDialog) if dialog.isVisible())
     return window.current_page()
@@ -181,11 +165,11 @@ def show(window: MainWindow, name: str) -> QWidget:
 def personal_data(window: MainWindow) -> Iterator[None]:
     """Visit each privacy section, then one person's data, yielding after each."""
     window.go_to(DataRequestsRoute())
-    dialog = _find_privacy_dialog(window)
+    dialog = find_settings(window)
     for key in PRIVACY.values():
         dialog.choose(key)
         yield
-    dialog.show_person(get_app(window).privacy.people()[0].id)
+    window.go_to(PersonalDataRoute(get_app(window).privacy.people()[0].id))
     yield
     dialog.reject()
 

@@ -6,20 +6,19 @@ from collections.abc import Iterator
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
-from secretariat.ui.shell.page_registry import TABS
 
 from secretariat.core.routes import DuesRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SECTIONS, SettingsDialog
+from secretariat.ui.shell.settings.dialog import SettingsDialog, list_sections
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.screens import live_meeting, personal_data, search
 from tests.helpers.ui.statutes_interview import open_statutes
-from tests.helpers.ui.windows import preview_shown, settle
+from tests.helpers.ui.windows import list_page_keys, preview_shown, settle
 
 
 def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
@@ -45,8 +44,8 @@ def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
 
 
 def tabs(window: MainWindow) -> Iterator[None]:
-    for tab in TABS:
-        window.show_tab(tab.key)
+    for tab in list_page_keys():
+        window.show_page(tab)
         yield
     dues = window.page("dues")
     window.go_to(DuesRoute())
@@ -97,7 +96,7 @@ def settings(window: MainWindow) -> Iterator[None]:
     window.show_settings()
     dialog = window.findChild(SettingsDialog)
     assert dialog is not None
-    for section in SECTIONS:
+    for section in list_sections(window, window.context):
         dialog.choose(section.key)
         yield
     dialog.reject()

@@ -15,15 +15,19 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
+from secretariat.core.registry import get_features
+from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.demo.build import build_demo
 from secretariat.features.dashboard.todos import DashboardDetail
 from secretariat.features.dashboard.ui.page import DashboardLoader
 from secretariat.features.members.commands import SaveCollege
+from secretariat.hookspecs.window import PAGES, find_page
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.settings.dialog import SettingsDialog
 from tests.helpers.setup_cache import build_file_once
 
 
@@ -148,3 +152,20 @@ def until(window: MainWindow, is_true: Callable[[], bool], qtbot: QtBot) -> None
 def preview_shown() -> PrintPreview:
     """Return the visible print preview."""
     return next(w for w in QApplication.topLevelWidgets() if isinstance(w, PrintPreview) and w.isVisible())
+
+
+def list_page_keys(*, with_tab: bool = True) -> list[str]:
+    """List the keys of all pages, by default only of those that have a tab."""
+    return [spec.key for spec in PAGES.all() if spec.tab is not None or not with_tab]
+
+
+def get_page_key(route: Route) -> str:
+    """Return the key of the page that shows a route."""
+    spec = find_page(route, get_features())
+    assert spec is not None, route
+    return spec.key
+
+
+def find_settings(window: MainWindow) -> SettingsDialog:
+    """Return the open settings dialog."""
+    return next(dialog for dialog in window.findChildren(SettingsDialog) if dialog.isVisible())

@@ -10,7 +10,6 @@ import pytest
 from PySide6.QtCore import QCoreApplication
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
-from secretariat.ui.shell.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
 
 from secretariat import bootstrap
 from secretariat.core.routes import (
@@ -32,6 +31,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
+from secretariat.hookspecs import window as hookspecs
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
@@ -40,7 +40,7 @@ from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.windows import settle, until
+from tests.helpers.ui.windows import get_page_key, settle, until
 
 
 def _home(window: MainWindow) -> HomePage:
@@ -269,7 +269,9 @@ def test_french_help_has_french_spaces(page: str) -> None:
 
 
 def test_no_page_is_without_its_help() -> None:
-    assert {tab.key for tab in (*TABS, *PAGES_WITHOUT_TAB)} <= {key for key, _title, _icon in PAGES}
+    assert {spec.help or spec.tab or spec.key for spec in hookspecs.PAGES.all()} <= {
+        key for key, _title, _icon in PAGES
+    }
 
 
 def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
@@ -305,7 +307,7 @@ def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> 
     page = _home(opened)
     page.today.chosen.emit(line)
     settle(opened)
-    arrived: Any = opened.page(get_page_spec_for_route(route).key)
+    arrived: Any = opened.page(get_page_key(route))
     assert opened.current_page() is arrived
     if route == LateDuesRoute():
         assert arrived.debts.list.table.isVisible()

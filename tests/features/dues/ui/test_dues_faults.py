@@ -17,7 +17,6 @@ from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPa
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -184,7 +183,7 @@ def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWi
 
 def test_a_refusal_in_the_history_goes_with_the_next_search(opened: MainWindow, hands: SimulatedUser) -> None:
     """DUES-19."""
-    dialog: Any = open_settings(opened, opened.context, "history")
+    dialog: Any = opened.show_settings("history")
     hands.wait(200)
     section = dialog.stack.currentWidget()
     section.show_error(UserError("No."))

@@ -16,7 +16,6 @@ from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.ui.custom_field_settings import CustomFieldCard, CustomFieldsSection
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import open_settings
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.members_sample import app, open_page, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -114,7 +113,7 @@ def test_a_field_is_added_in_the_settings_and_stands_on_the_record_at_once(
 ) -> None:
     opened.show_tab("members")
     settle_window(opened)
-    dialog = open_settings(opened, opened.context, "own_fields")
+    dialog = opened.show_settings("own_fields")
     section = dialog.section("own_fields")
     assert isinstance(section, CustomFieldsSection)
     settle_window(opened)

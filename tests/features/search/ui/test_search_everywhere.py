@@ -8,7 +8,6 @@ import threading
 import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
-from secretariat.ui.shell.page_registry import TABS, get_page_spec_for_route
 
 from secretariat.core.routes import (
     LiveMeetingRoute,
@@ -32,7 +31,7 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.search_everywhere import ask, titles
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import preview_shown, settle
+from tests.helpers.ui.windows import get_page_key, list_page_keys, preview_shown, settle
 
 pytestmark = pytest.mark.leaves_home
 
@@ -59,8 +58,8 @@ def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> No
 
 def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened: MainWindow) -> None:
     mute = []
-    for tab in TABS:
-        opened.show_tab(tab.key)
+    for tab in list_page_keys():
+        opened.show_page(tab)
         parts = opened.current_page().findChild(SubTabs)
         for key, name in {key: widget.text() for key, widget in parts._tabs.items()}.items() if parts else [("", "")]:
             if parts is not None:
@@ -91,9 +90,7 @@ def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
             assert QApplication.activeModalWidget() is not None, command.title
         else:
             shown = (
-                "writing"
-                if command.title in ("Write to the members", "Convocations")
-                else get_page_spec_for_route(command.route).key
+                "writing" if command.title in ("Write to the members", "Convocations") else get_page_key(command.route)
             )
             assert opened.current_page() is opened.page(shown), command.title
         for widget in QApplication.topLevelWidgets():
