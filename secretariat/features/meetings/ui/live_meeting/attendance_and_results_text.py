@@ -28,7 +28,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigu
 from secretariat.features.meetings.voting.text.multi_option_vote_results import format_short_outcome
 
 if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+    from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 
 MODE_ICONS = {ParticipationMode.ROOM: ("user", "ok"), ParticipationMode.REMOTE: ("video", "info")}
 

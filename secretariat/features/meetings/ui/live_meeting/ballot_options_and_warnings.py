@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QGridLayout
 from secretariat.core.i18n import _
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.text import format_reasons
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import Swatch, get_choice_color
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VotingMethod

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.routes import MeetingRoute, MeetingStep
@@ -21,19 +19,17 @@ from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.text import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_actions import LiveVoteActions
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.actions import act
 
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-
 
 class LiveMeetingActions(LiveVoteActions):
     """Run the actions of the live meeting window; errors appear inline or in the notice bar."""
 
-    def __init__(self, page: LiveMeetingPage) -> None:
+    def __init__(self, page: LiveMeetingView) -> None:
         super().__init__(page)
         self.arrival_operations: set[str] = set()  # The check-in panel shows these results itself.
 

@@ -7,14 +7,13 @@ from functools import cached_property
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.ballot_options_and_warnings import (
     DisputedBallotsStrip,
     NoCandidatesStrip,
 )
 from secretariat.features.meetings.ui.live_meeting.data_loader import LiveMeetingData
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
-from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import (
     DiscussionCard,

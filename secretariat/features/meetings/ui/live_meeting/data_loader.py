@@ -9,7 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import GOVERNING_KINDS
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import build_agenda_points
+from secretariat.features.meetings.ui.live_meeting.meeting_state import build_agenda_points
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels

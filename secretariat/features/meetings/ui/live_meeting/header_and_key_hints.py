@@ -9,11 +9,12 @@ from PySide6.QtCore import QSize, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
-from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     Pill,
@@ -194,3 +195,37 @@ class KeyHintsStrip(QWidget):
         hint = super().minimumSizeHint()
         hint.setWidth(80)
         return hint
+
+
+def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[tuple[str, str], ...]:
+    """Return the ``(key, description)`` shortcuts available for the current point."""
+    if live.detail.closed_at is not None:
+        return ()
+    enter = pgettext("key", "Enter")
+    check_in_hints = (("F2", pgettext("key", "arrival")), ("F3", pgettext("key", "departure")))
+    if not live.is_open:
+        return (*check_in_hints, (enter, pgettext("key", "open")))
+    common = (*check_in_hints, ("Ctrl+N", pgettext("key", "note")), ("Ctrl+Z", pgettext("key", "undo")))
+    if point is None:
+        return (("F9", pgettext("key", "close")), *common)
+    method, number = ("M", pgettext("key", "way of voting")), ("0 – 9", pgettext("key", "number"))
+    rest = pgettext("key", "rest")
+    if point.is_done or point.is_discussion:
+        return ((enter, pgettext("key", "next")), *common)
+    if point.resolution is None:
+        if point.election is not None and point.election.voting_method is VotingMethod.EACH and point.is_running:
+            return (("Tab", pgettext("key", "next box")), number, ("R", rest), *common)
+        return ((enter, pgettext("key", "next")), *(() if point.is_running else (method,)), *common)
+    stage = point.resolution.stage
+    letters = f"{stage.letters[:1]} – {stage.letters[-1:]}" if stage.number == 1 else " ".join(stage.letters)
+    counts: tuple[tuple[str, str], ...] = (
+        ("P", pgettext("key", "for")),
+        ("C", pgettext("key", "against")),
+        ("A", pgettext("key", "abstention")),
+    )
+    if stage.voting_method is VotingMethod.VERSIONS:
+        counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
+    elif stage.voting_method is VotingMethod.MENTIONS:
+        counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next mention")))
+    before = (method,) if point.slate is not None else (method, ("T", pgettext("key", "amend")))
+    return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)

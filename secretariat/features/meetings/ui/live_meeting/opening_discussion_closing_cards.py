@@ -13,8 +13,7 @@ from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, 
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
-from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names, find_incomplete_names
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks

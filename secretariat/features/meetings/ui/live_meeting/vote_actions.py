@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.ui.live_meeting.amendment_and_tie_dialogs import ask_amendment, ask_birth_dates
 from secretariat.features.meetings.ui.live_meeting.election_status_text import format_vacant_seats
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
+from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
+from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
@@ -19,15 +21,11 @@ from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigu
 from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint
 from secretariat.ui.actions import act
 
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-    from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
-
 
 class LiveVoteActions:
     """Save the votes and elections entered in the live meeting window."""
 
-    def __init__(self, page: LiveMeetingPage) -> None:
+    def __init__(self, page: LiveMeetingView) -> None:
         self._page = page
         self._context = page.context
         self._app = page.app

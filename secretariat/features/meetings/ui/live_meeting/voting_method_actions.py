@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.ui.voting_method_form import VotingMethodEditor
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
@@ -23,16 +23,13 @@ from secretariat.ui.actions import act
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-
 _CANDIDATE_METHODS = (VotingMethod.EACH, VotingMethod.WHOLE_LIST)
 
 
 class LiveVotingMethodActions:
     """Change how the current agenda point is voted."""
 
-    def __init__(self, page: LiveMeetingPage) -> None:
+    def __init__(self, page: LiveMeetingView) -> None:
         self._page, self._context, self._app = page, page.context, page.app
         self._edited_resolution_id = 0
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
 
@@ -23,9 +21,6 @@ from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_but
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper, StepState
-
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 
 _STEP_WIDTH, _STEP_PADDING = 136, 42
 
@@ -87,13 +82,13 @@ class MinutesHeader(Panel):
     left = Signal()
     missing_requested = Signal()
 
-    def __init__(self, context: UiContext, view: MinutesView) -> None:
+    def __init__(self, context: UiContext, workflow: MinutesWorkflow) -> None:
         super().__init__("surface", margins=(16, 8, 24, 8))
-        self._context, self._view = context, view
+        self._context = context
         self._detail: MeetingDetail | None = None
         self._approval: ApprovalRow | None = None
         self._is_narrow = False
-        self.workflow = MinutesWorkflow(context, view)
+        self.workflow = workflow
         self.workflow.missing_requested.connect(self.missing_requested)
         self._live = LiveQuery(self, context)
         self.back = icon_button("back", _("Back to the meeting"), on=self.left.emit, key="Esc", kind="secondary")

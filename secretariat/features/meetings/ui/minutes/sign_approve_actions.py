@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
@@ -16,9 +18,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
 
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
-
 
 class MinutesWorkflow(QObject):
     """Ask for the input of each step of the minutes and perform the step.
@@ -28,16 +27,18 @@ class MinutesWorkflow(QObject):
 
     missing_requested = Signal()
 
-    def __init__(self, context: UiContext, view: MinutesView) -> None:
+    def __init__(self, context: UiContext, view: QWidget, save_now: Callable[[], None]) -> None:
         super().__init__()
+        self.detail: MeetingDetail | None = None
+        self._save_now = save_now
         self._context, self._app, self._view = context, context.opened, view
 
     def advance_to(self, state: MinutesState) -> None:
         """Sign, approve or seal the minutes, according to ``state``, after a confirmation dialog."""
-        detail, app, view = self._view.detail, self._app, self._view
+        detail, app, view = self.detail, self._app, self._view
         if detail is None:
             return
-        view.save_now()
+        self._save_now()
         if state is MinutesState.SIGNED:
             act(
                 self._context,
@@ -59,15 +60,15 @@ class MinutesWorkflow(QObject):
 
     def add_erratum(self) -> None:
         """Open the dialog that adds an erratum to signed minutes."""
-        if (detail := self._view.detail) is not None:
+        if (detail := self.detail) is not None:
             ErratumDialog(self._context, self._view, detail, self.open_document).open()
 
     def show_pdf(self) -> None:
         """Open a print preview of the minutes. Signed minutes use their archived PDF."""
-        detail, register = self._view.detail, self._app.minute_book
+        detail, register = self.detail, self._app.minute_book
         if detail is None:
             return
-        self._view.save_now()
+        self._save_now()
         name = _("Minutes {reference}", reference=detail.reference)
 
         def show(_result: object) -> None:

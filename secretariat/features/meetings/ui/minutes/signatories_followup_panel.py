@@ -51,7 +51,6 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 
 _TOP = Qt.AlignmentFlag.AlignTop
 
@@ -64,13 +63,13 @@ def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, Post
 class SignedMinutesPanel(Panel):
     """List the tasks that follow the signing of minutes. ``buttons`` maps action keys to their buttons."""
 
-    def __init__(self, context: UiContext, view: MinutesView) -> None:
+    def __init__(self, context: UiContext, workflow: MinutesWorkflow) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
         self._context, self._app = context, context.opened
         self._detail: MeetingDetail | None = None
         self._loaded: object = None
         self._may_record = not self._app.store.is_read_only
-        self.workflow, self._print_actions = MinutesWorkflow(context, view), MeetingPrintActions(context, self)
+        self.workflow, self._print_actions = workflow, MeetingPrintActions(context, self)
         self._live = LiveQuery(self, context)
         self.buttons: dict[str, QPushButton] = {}
         self._tasks = Panel("surface", margins=(0,), spacing=10)
