@@ -105,12 +105,6 @@ class Application:
         "features.press.service.release_documents:PressDocumentsService",
     )
     recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
-    merge: MergeService = lazy_service(
-        "features.merge.service:MergeService",
-        join_dues="features.dues.service.merge_duplicate_dues:merge_dues",
-        add_item="features.meetings.service.agenda_and_documents:insert_agenda_item",
-        promote_waiting="features.events.service.registration_and_check_in:promote_waiting",
-    )
 
     # Mailing functions, imported lazily and bound as methods: each takes the application as first argument.
     queue_mailing = lazy_import("features.mail.mail_merge_and_queueing:queue_mailing")
@@ -253,6 +247,12 @@ class Application:
         from secretariat.features.meetings.statutes.service import StatutesService
 
         return self.service(StatutesService)
+
+    @cached_property
+    def merge(self) -> MergeService:
+        from secretariat.features.merge.service import MergeService
+
+        return self.service(MergeService)
 
     @cached_property
     def decisions(self) -> DecisionsService:

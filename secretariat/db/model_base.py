@@ -18,7 +18,7 @@ NAMING_CONVENTION = {
 }
 
 
-ANNOUNCED = {"is_announced": True}
+ANNOUNCED: dict[str, object] = {"is_announced": True}
 """Column ``info`` for values that were announced to people, who must be notified of changes."""
 
 
@@ -64,7 +64,7 @@ class Record(Base):
     @classmethod
     def list_announced_columns(cls) -> tuple[str, ...]:
         """Return the names of the columns marked ``ANNOUNCED``, whose changes people must be notified of."""
-        return tuple(column.name for column in cls.__table__.columns if column.info == ANNOUNCED)
+        return tuple(column.name for column in cls.__table__.columns if column.info.items() >= ANNOUNCED.items())
 
     @declared_attr.directive
     def __mapper_args__(cls) -> dict[str, Any]:

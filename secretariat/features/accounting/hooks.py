@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -12,6 +12,7 @@ from secretariat.features.accounting import FEATURE
 from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Select
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
@@ -30,6 +32,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.accounting import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=60)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.accounting.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)

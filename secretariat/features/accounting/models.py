@@ -10,8 +10,17 @@ from typing import Any
 from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 
@@ -153,3 +162,43 @@ class BankMatch(Record):
     matched_on: Mapped[date]
     counts_on: Mapped[date | None] = mapped_column(default=None)
     typed_on: Mapped[date | None] = mapped_column(default=None)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        BankMatch,
+        "",
+        (kept_column(BankMatch.label), kept_column(BankMatch.matched_by)),
+        whose=(BankMatch.payment_id, BankMatch.refund_id, BankMatch.registration_id),
+    ),
+    PersonalDataSpec(
+        BankLine,
+        N_("Lines of the bank"),
+        (
+            kept_column(BankLine.booked_on, N_("Day")),
+            kept_column(BankLine.amount, N_("Sum")),
+            pseudonym_column(BankLine.text, N_("Text")),
+            pseudonym_column(BankLine.payer, N_("Payer")),
+            erased_column(BankLine.iban, "IBAN"),
+            erased_column(BankLine.email, N_("E-mail")),
+            erased_column(BankLine.reference, N_("Reference")),
+        ),
+        whose=(BankMatch.line_id,),
+        known_by=(BankLine.payer, BankLine.iban, BankLine.email),
+    ),
+    PersonalDataSpec(
+        BankStatement,
+        N_("Bank statements"),
+        law=LegalRetention.VOUCHER,
+        dated=BankStatement.last_on,
+        file=BankStatement.digest,
+    ),
+    PersonalDataSpec(
+        AccountantExport,
+        N_("Files made for the accountant"),
+        law=LegalRetention.VOUCHER,
+        dated=AccountantExport.last_on,
+        file=AccountantExport.digest,
+    ),
+    *ownerless_tables(N_("Dues"), BankAccount, BankLayout, AccountNumber),
+)

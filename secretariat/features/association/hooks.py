@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,11 +12,13 @@ from secretariat.features.association import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
@@ -27,6 +30,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.association import models
 
     return [attachments, models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=25)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.association.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 def _add_commands(commands: Any) -> None:

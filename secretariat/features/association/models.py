@@ -7,8 +7,16 @@ from typing import Any
 from sqlalchemy import Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, Json, JsonOrNone
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
 
 
@@ -133,3 +141,22 @@ class PeriodLock(Record):
         """Return a bank line's accounting date: its booking date, or the day after the locks that exclude it."""
         after = (lock.until + timedelta(days=1) for lock in locks if lock.excludes_line(line_id, booked_on))
         return max(after, default=booked_on)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        AssociationSignatory,
+        N_("Signatures of letters"),
+        (
+            pseudonym_column(AssociationSignatory.name, N_("Name")),
+            kept_column(AssociationSignatory.title, N_("Function")),
+            kept_column(AssociationSignatory.signature_digest),
+        ),
+        known_by=(AssociationSignatory.name,),
+        delete_on_erasure=True,
+        file=AssociationSignatory.signature_digest,
+    ),
+    *ownerless_tables(N_("Statutes"), Association, StatuteText, StatuteParameter, law=LegalRetention.STATUTES),
+    PersonalDataSpec(PeriodLock, N_("Dues")),
+    PersonalDataSpec(CustomisedTemplate, N_("Settings")),
+)

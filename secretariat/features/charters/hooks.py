@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,11 +12,15 @@ from secretariat.features.charters import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from sqlalchemy.orm import Session
+
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -26,6 +31,20 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.charters import models
 
     return [models]
+
+
+@EXTERNAL_PEOPLE.implement(FEATURE)
+def _list_external_people(session: Session) -> Iterable[ExternalPerson]:
+    from secretariat.features.charters.queries import iter_signatories_without_record
+
+    return iter_signatories_without_record(session)
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.charters.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 def _add_commands(commands: Any) -> None:

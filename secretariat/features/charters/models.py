@@ -5,8 +5,16 @@ from datetime import date
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.members.models import DELETE_WITH_PARTY
 
@@ -72,3 +80,28 @@ class LobbyingApproach(Record):
     made_on: Mapped[date]
     made_by: Mapped[str]
     official: Mapped[str]
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(CharterEdition, N_("Pledges"), file=CharterEdition.digest),
+    *ownerless_tables(N_("Pledges"), Charter, LobbyingApproach),
+    PersonalDataSpec(
+        CharterSignature,
+        N_("Texts signed"),
+        (
+            kept_column(CharterSignature.signed_on, N_("Day")),
+            kept_column(CharterEdition.pledge_id, N_("Text")),
+            kept_column(CharterEdition.number, N_("Number of the version")),
+            pseudonym_column(CharterSignature.name, N_("Name"), is_identifier=True),
+            erased_column(CharterSignature.email, N_("E-mail")),
+            erased_column(CharterSignature.signer, N_("Person")),
+            erased_column(CharterSignature.capacity, N_("Function")),
+            kept_column(CharterSignature.is_public, N_("Leave to publish")),
+            kept_column(CharterSignature.withdrawn_on, N_("Withdrawn on")),
+            kept_column(CharterSignature.digest),
+        ),
+        whose=(CharterSignature.party_id,),
+        delete_on_erasure=True,
+        file=CharterSignature.digest,
+    ),
+)

@@ -45,6 +45,7 @@ from secretariat.features.members.models import Consent, Membership, Party
 from secretariat.features.members.queries import select_joined_members
 from secretariat.features.members.queries.addressees import find_contact_by_role, load_role_holders
 from secretariat.features.members.rules import ENDED, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.hookspecs.people import ExternalPerson
 
 _PARTY_COLUMNS = (Party.id, Party.name, Party.sort_key, Party.kind, Party.city, Party.website)
 
@@ -278,3 +279,10 @@ def _load_recipient_lines(message: PendingMessage) -> list[SignatoryLine]:
         for line in load_charter_detail(message.session, edition.pledge_id, on, party_id or None).lines
         if party_id or (line.id < 0 and (not message.address or line.signatures[0].email == message.address))
     ]
+
+
+def iter_signatories_without_record(session: Session) -> Iterator[ExternalPerson]:
+    """Yield for privacy the persons who signed a charter and have no record."""
+    query = select(CharterSignature).where(CharterSignature.party_id.is_(None), CharterSignature.is_person)
+    for row in session.scalars(query):
+        yield ExternalPerson(row.__tablename__, row.id, row.name, row.email, row.withdrawn_on or row.signed_on)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -11,11 +11,13 @@ from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
@@ -27,6 +29,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.committees import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=30)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.committees.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @NOTICES.implement(FEATURE, order=40)

@@ -5,9 +5,17 @@ from datetime import date
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+)
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class Committee(Record):
@@ -32,8 +40,10 @@ class Mandate(Record):
     __tablename__ = "mandate"
 
     body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
-    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    organisation_id: Mapped[int | None] = mapped_column(
+        ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE
+    )
     function: Mapped[MandateFunction] = mapped_column(EnumType(MandateFunction), default=MandateFunction.MEMBER)
     title: Mapped[str] = mapped_column(default="")
     starts_on: Mapped[date]
@@ -55,3 +65,22 @@ class Declaration(Record):
     changed_on: Mapped[date]
     declared_on: Mapped[date | None] = mapped_column(default=None)
     receipt: Mapped[str] = mapped_column(default="")
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Mandate,
+        N_("Mandates"),
+        (
+            kept_column(Mandate.body_id, N_("Body")),
+            kept_column(Mandate.function, N_("Function")),
+            kept_column(Mandate.starts_on, N_("Since")),
+            kept_column(Mandate.ended_on, N_("Until")),
+            kept_column(Mandate.title, N_("Title")),
+            erased_column(Mandate.end_reason, N_("Reason")),
+        ),
+        whose=(Mandate.person_id,),
+        beside=(Mandate.organisation_id,),
+    ),
+    *ownerless_tables(N_("Settings"), Committee, Declaration),
+)

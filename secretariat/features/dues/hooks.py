@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -12,6 +12,7 @@ from secretariat.features.dues import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -31,6 +33,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.dues import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=50)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.dues.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)

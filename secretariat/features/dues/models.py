@@ -7,11 +7,21 @@ from typing import Any
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reductions import ReductionKind
+from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE
 
 
 class Scale(Record):
@@ -83,8 +93,8 @@ class Due(Record):
     __extra__ = (UniqueConstraint("reference"),)
 
     campaign_id: Mapped[int] = mapped_column(ForeignKey("campaign.id"), index=True)
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
+    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True, info=MERGED_BY_OWN_RULE)
     reference: Mapped[str]
     category_id: Mapped[int] = mapped_column(ForeignKey("category.id"), index=True)
     headcount: Mapped[int | None] = mapped_column(default=None)
@@ -140,7 +150,7 @@ class Invoice(Record):
 
     number: Mapped[str]
     due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
     issued_on: Mapped[date]
     due_on: Mapped[date]
@@ -181,7 +191,7 @@ class Payment(Record):
     __tablename__ = "payment"
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
 
-    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     payer: Mapped[str] = mapped_column(default="")
     number: Mapped[str]
     operation: Mapped[str | None] = mapped_column(default=None)
@@ -225,3 +235,84 @@ class Allocation(Record):
     amount: Mapped[Decimal] = mapped_column(Cents)
     begins_on: Mapped[date | None]
     ends_on: Mapped[date | None] = mapped_column(default=None)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Due,
+        N_("Dues"),
+        (
+            kept_column(Due.called_on, N_("Day")),
+            kept_column(Due.reference, N_("Reference")),
+            kept_column(Due.amount, N_("Sum")),
+            kept_column(Due.bracket, N_("Bracket")),
+            erased_column(Due.reason, N_("Reason")),
+            kept_column(Due.cancelled_on, N_("Cancelled on")),
+        ),
+        whose=(Due.party_id,),
+    ),
+    PersonalDataSpec(
+        DueLine,
+        N_("Changes of dues"),
+        (
+            kept_column(DueLine.noted_on, N_("Day")),
+            kept_column(Due.reference, N_("Reference")),
+            kept_column(DueLine.amount, N_("Sum")),
+            erased_column(DueLine.reason, N_("Reason")),
+        ),
+        whose=(DueLine.due_id,),
+    ),
+    PersonalDataSpec(
+        Instalment,
+        N_("Instalments"),
+        (
+            kept_column(Instalment.due_on, N_("Day")),
+            kept_column(Due.reference, N_("Reference")),
+            kept_column(Instalment.amount, N_("Sum")),
+        ),
+        whose=(Instalment.due_id,),
+    ),
+    PersonalDataSpec(
+        Invoice,
+        N_("Invoices"),
+        (
+            kept_column(Invoice.issued_on, N_("Day")),
+            kept_column(Invoice.number, N_("Number")),
+            kept_column(Invoice.net, N_("Sum")),
+            erased_column(Invoice.order_reference, N_("Reference")),
+            erased_column(Invoice.reason, N_("Reason")),
+            pseudonym_column(Invoice.particulars),
+        ),
+        whose=(Invoice.party_id,),
+        law=LegalRetention.VOUCHER,
+        dated=Invoice.issued_on,
+    ),
+    PersonalDataSpec(
+        Payment,
+        N_("Payments"),
+        (
+            kept_column(Payment.paid_on, N_("Day")),
+            kept_column(Payment.number, N_("Number")),
+            kept_column(Payment.amount, N_("Sum")),
+            kept_column(Payment.method, N_("Means")),
+            pseudonym_column(Payment.payer, N_("Payer")),
+            erased_column(Payment.cheque_number, N_("Cheque")),
+            erased_column(Payment.bank, N_("Bank")),
+            erased_column(Payment.reference, N_("Reference")),
+            erased_column(Payment.note, N_("Note")),
+            kept_column(Payment.cancelled_on, N_("Cancelled on")),
+            erased_column(Payment.cancel_reason, N_("Reason")),
+            kept_column(Payment.operation),
+        ),
+        whose=(Payment.party_id,),
+        known_by=(Payment.payer,),
+        active_on=Payment.paid_on,
+    ),
+    PersonalDataSpec(
+        Refund,
+        N_("Refunds"),
+        (kept_column(Refund.refunded_on, N_("Day")), kept_column(Refund.amount, N_("Sum"))),
+        whose=(Refund.payment_id,),
+    ),
+    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, Campaign, DepositSlip, Allocation),
+)

@@ -7,11 +7,20 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.ticket_prices_and_balances import RegistrationChannel
+from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class CustomEventKind(Record):
@@ -79,8 +88,10 @@ class Registration(Record):
     __tablename__ = "registration"
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
-    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
-    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
+    organisation_id: Mapped[int | None] = mapped_column(
+        ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE
+    )
     name: Mapped[str]
     folded_name: Mapped[str] = mapped_column(NameKeyType)
     organisation_name: Mapped[str] = mapped_column(default="")
@@ -151,3 +162,50 @@ class HalfDayAttendance(Record):
 
     half_day_id: Mapped[int] = mapped_column(ForeignKey("half_day.id"))
     registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Registration,
+        N_("Events"),
+        (
+            kept_column(Event.starts_at, N_("Day")),
+            kept_column(Event.title, N_("Event")),
+            pseudonym_column(Registration.name, N_("Name"), is_identifier=True),
+            kept_column(Registration.state, N_("State")),
+            kept_column(Registration.organisation_name, N_("Organisation")),
+            erased_column(Registration.email, N_("E-mail"), is_identifier=True),
+            kept_column(Registration.price, N_("Price")),
+            kept_column(Registration.tariff, N_("Tariff")),
+            erased_column(Registration.ticket, N_("Ticket")),
+            erased_column(Registration.options, N_("Answers")),
+            erased_column(Registration.note, N_("Note")),
+            erased_column(Registration.folded_name),
+        ),
+        whose=(Registration.person_id,),
+        beside=(Registration.organisation_id,),
+    ),
+    PersonalDataSpec(
+        RegistrationPayment,
+        N_("Places paid"),
+        (
+            kept_column(RegistrationPayment.paid_on, N_("Day")),
+            kept_column(Event.title, N_("Event")),
+            kept_column(RegistrationPayment.amount, N_("Sum")),
+            erased_column(RegistrationPayment.reference, N_("Reference")),
+            erased_column(RegistrationPayment.payer_email, N_("E-mail")),
+            erased_column(RegistrationPayment.ticket, N_("Ticket")),
+        ),
+        whose=(RegistrationPayment.registration_id,),
+    ),
+    PersonalDataSpec(
+        HalfDayAttendance,
+        N_("Half-days signed"),
+        (
+            kept_column(Event.title, N_("Event")),
+            kept_column(HalfDay.starts, N_("Hour")),
+        ),
+        whose=(HalfDayAttendance.registration_id,),
+    ),
+    *ownerless_tables(N_("Events"), Event, CustomEventKind, OfficeClosure, EventOption, HalfDay),
+)

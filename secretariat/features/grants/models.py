@@ -7,8 +7,14 @@ from typing import Any
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    ownerless_tables,
+)
 from secretariat.features.grants.rules import GAP_PERCENT, AidType, ExpenseCategory, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 
@@ -98,3 +104,15 @@ class GrantFile(Record):
     name: Mapped[str]
     digest: Mapped[str]
     added_on: Mapped[date]
+
+
+PERSONAL_DATA_SPECS = (
+    *ownerless_tables(N_("Subsidies"), Funder, Grant, GrantStep, Expense, ExpenseShare),
+    PersonalDataSpec(
+        GrantFile,
+        N_("Files of subsidies"),
+        law=LegalRetention.VOUCHER,
+        dated=GrantFile.added_on,
+        file=GrantFile.digest,
+    ),
+)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,6 +11,7 @@ from secretariat.core.routes import ComposerRoute, MailAccountRoute, MailRoute, 
 from secretariat.features.mail import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import (
     DIALOGS,
     FILE_OPENERS,
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
 
     from secretariat.db.change_journal import RowChange
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
@@ -42,6 +44,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.mail import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=70)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.mail.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @NOTICES.implement(FEATURE, order=100)

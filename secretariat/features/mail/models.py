@@ -6,9 +6,16 @@ from typing import Any
 from sqlalchemy import ForeignKey, Integer, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, UtcDateTime
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+)
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.members.rules import Channel
 
 
@@ -47,7 +54,7 @@ class Message(Record):
     __tablename__ = "message"
 
     mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
-    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     # the selected contact, who may since have left
     contact_id: Mapped[int | None] = mapped_column(Integer, default=None)
     name: Mapped[str]
@@ -81,3 +88,34 @@ class MessageFile(Record):
     name: Mapped[str]
     media_type: Mapped[str]
     pieces: Mapped[list[Any]] = mapped_column(Json, default=list)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(Mailing, N_("Mailings")),
+    PersonalDataSpec(
+        Message,
+        N_("Letters and e-mails"),
+        (
+            kept_column(Message.state_at, N_("Day")),
+            kept_column(Mailing.title, N_("Title")),
+            erased_column(Message.address, N_("Address")),
+            kept_column(Message.state, N_("State")),
+            erased_column(Message.subject),
+            kept_column(Message.name),
+            erased_column(Message.reply),
+            kept_column(Message.number),
+            kept_column(Message.digest),
+            kept_column(Message.paper),
+            kept_column(Message.return_reason),
+        ),
+        whose=(Message.party_id, Message.contact_id),
+        known_by=(Message.address, Message.name),
+    ),
+    PersonalDataSpec(
+        MessageFile,
+        "",
+        (erased_column(MessageFile.name), kept_column(MessageFile.media_type), kept_column(MessageFile.pieces)),
+        whose=(MessageFile.message_id,),
+        delete_on_erasure=True,
+    ),
+)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -21,6 +21,7 @@ from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import (
     DIALOGS,
     MENU_ENTRIES,
@@ -41,6 +42,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.db.change_journal import RowChange
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -59,6 +61,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.meetings.voting import models as voting_models
 
     return [decisions_models, live_meeting_models, minute_book_models, models, proxies_models, voting_models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=80)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.meetings.personal_data import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE)

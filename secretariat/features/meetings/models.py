@@ -18,6 +18,7 @@ from secretariat.features.meetings.rules import (
     MinutesState,
 )
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.members.models import MERGED_BY_OWN_RULE
 
 
 class Meeting(Record):
@@ -105,8 +106,8 @@ class RollLine(Record):
 
     roll_id: Mapped[int] = mapped_column(ForeignKey("roll.id"), index=True)
     # None on a committee roll
-    membership_id: Mapped[int | None] = mapped_column(ForeignKey("membership.id"), index=True)
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    membership_id: Mapped[int | None] = mapped_column(ForeignKey("membership.id"), index=True, info=MERGED_BY_OWN_RULE)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     number: Mapped[str]
     name: Mapped[str]
     sort_key: Mapped[str] = mapped_column(NormalizedString)

@@ -1,5 +1,6 @@
 """Define the database tables of members: parties, memberships and contacts."""
 
+import enum
 from datetime import date
 from typing import Any
 
@@ -11,7 +12,21 @@ from secretariat.db.model_base import Record
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
 
-DELETE_WITH_PARTY = {"goes_with_party": True}
+
+class OnMerge(enum.Enum):
+    """List the ways a merge treats a row that refers to the absorbed record."""
+
+    FOLLOWS = "names the kept record, unless that has the same already by a unique constraint"
+    UNTIL_HELD = "the same while its meeting is neither held nor signed"
+    OWN_RULE = "a step of the merge says what"
+    STAYS = "goes on naming the absorbed record"
+
+
+# Each foreign key to a party, membership or contact needs one of these as its column ``info`` (decision 053).
+FOLLOWS_MERGE: dict[str, object] = {"on_merge": OnMerge.FOLLOWS}
+MERGED_BY_OWN_RULE: dict[str, object] = {"on_merge": OnMerge.OWN_RULE}
+STAYS_ON_MERGE: dict[str, object] = {"on_merge": OnMerge.STAYS}
+DELETE_WITH_PARTY = FOLLOWS_MERGE | {"goes_with_party": True}
 """Column ``info`` that marks another feature's rows for deletion together with the party they reference."""
 
 
@@ -98,7 +113,7 @@ class Party(Record):
     departement: Mapped[str] = mapped_column(default="")
     is_departement_manual: Mapped[bool] = mapped_column(default=False)
     iban: Mapped[str] = mapped_column(default="")
-    parent_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None)
+    parent_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, info=FOLLOWS_MERGE)
     channel: Mapped[Channel] = mapped_column(EnumType(Channel), default=Channel.EMAIL)
     notes: Mapped[str] = mapped_column(Text, default="")
     extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
@@ -111,7 +126,7 @@ class PartyAddress(Record):
     __tablename__ = "party_address"
     __extra__ = (UniqueConstraint("party_id", "kind"),)
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
     kind: Mapped[AddressKind] = mapped_column(EnumType(AddressKind))
     name: Mapped[str] = mapped_column(default="")
     attention: Mapped[str] = mapped_column(default="")
@@ -129,7 +144,7 @@ class Headcount(Record):
     __tablename__ = "headcount"
     __extra__ = (UniqueConstraint("party_id", "counted_on"),)
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
     counted_on: Mapped[date]
     count: Mapped[int]
 
@@ -140,7 +155,7 @@ class Membership(Record):
     __tablename__ = "membership"
     __extra__ = (Index("ix_membership_number", "number"),)
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=STAYS_ON_MERGE)
     number: Mapped[str] = mapped_column(default="")
     category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
     college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"), default=None)
@@ -157,7 +172,7 @@ class MembershipState(Record):
 
     __tablename__ = "membership_state"
 
-    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True)
+    membership_id: Mapped[int] = mapped_column(ForeignKey("membership.id"), index=True, info=STAYS_ON_MERGE)
     state: Mapped[State] = mapped_column(EnumType(State))
     since: Mapped[date]
     decided_by: Mapped[str] = mapped_column(default="")
@@ -180,7 +195,7 @@ class PartyDomain(Record):
     __tablename__ = "party_domain"
     __extra__ = (UniqueConstraint("party_id", "domain_id"),)
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
     domain_id: Mapped[int] = mapped_column(ForeignKey("competence_domain.id"), index=True)
 
 
@@ -190,8 +205,8 @@ class Contact(Record):
     __tablename__ = "contact"
     __extra__ = (Index("ix_contact_organisation", "organisation_id"), Index("ix_contact_person", "person_id"))
 
-    organisation_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
-    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    organisation_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
     function: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     phone: Mapped[str] = mapped_column(default="")
@@ -205,7 +220,7 @@ class ContactRole(Record):
 
     __tablename__ = "contact_role"
 
-    contact_id: Mapped[int] = mapped_column(ForeignKey("contact.id"), index=True)
+    contact_id: Mapped[int] = mapped_column(ForeignKey("contact.id"), index=True, info=MERGED_BY_OWN_RULE)
     role: Mapped[ContactRoleKind] = mapped_column(EnumType(ContactRoleKind))
     since: Mapped[date | None] = mapped_column(default=None)
     until: Mapped[date | None] = mapped_column(default=None)
@@ -216,7 +231,7 @@ class Consent(Record):
 
     __tablename__ = "consent"
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     purpose: Mapped[str]
     wording: Mapped[str] = mapped_column(Text, default="")
     given_on: Mapped[date]
@@ -228,7 +243,7 @@ class PartyName(Record):
 
     __tablename__ = "party_name"
 
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     name: Mapped[str]
     until: Mapped[date | None] = mapped_column(default=None)
 
@@ -243,8 +258,8 @@ class PartyMerge(Record):
     __tablename__ = "party_merge"
     __extra__ = (UniqueConstraint("absorbed_id"),)
 
-    kept_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    absorbed_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    kept_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    absorbed_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=STAYS_ON_MERGE)
     merged_on: Mapped[date]
     within_id: Mapped[int | None] = mapped_column(ForeignKey("party_merge.id"), default=None)
 
@@ -254,8 +269,8 @@ class NonDuplicatePair(Record):
 
     __tablename__ = "not_twins"
 
-    one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
 
 
 class SavedList(Record):

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
 from sqlalchemy import select
 
 from secretariat.core.i18n import N_, _
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.service.merge_duplicate_dues import merge_dues
 from secretariat.features.members import queries as members
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
 from secretariat.features.members.mutations.edit_member import load_latest_membership
@@ -22,7 +22,7 @@ from secretariat.features.merge import queries
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath
 from secretariat.features.merge.mutations import change_employer
 from secretariat.features.merge.mutations.merge_records import apply_merge
-from secretariat.features.merge.mutations.record_death import PromoteWaiting, record_death
+from secretariat.features.merge.mutations.record_death import record_death
 from secretariat.features.merge.mutations.unmerge_records import unmerge_records
 from secretariat.features.merge.queries import employer_change_impact, merge_preview, unmerge_preview
 from secretariat.features.merge.queries.death_impact import load_death_impact
@@ -35,26 +35,11 @@ SEPARATION = "separation"
 
 
 class MergeService(BaseService):
-    """Merge records and handle the life events of contacts.
-
-    Callbacks: ``join_dues`` cancels the second of two dues for a year, ``add_item`` adds an agenda item, and
-    ``promote_waiting`` gives an event's free places to its waiting list.
-    """
+    """Merge records and handle the life events of contacts."""
 
     merges = query_method(queries.load_merges)
     find_id_by_member_number = query_method(queries.find_id_by_member_number)
     preview_unmerge = query_method(unmerge_preview.build_unmerge_preview)
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        join_dues: Callable[[WriteUnit, Due, Due, date], None],
-        add_item: change_employer.AddItem,
-        promote_waiting: PromoteWaiting,
-    ) -> None:
-        super().__init__(store)
-        self._join_dues, self._add_item, self._promote_waiting = join_dues, add_item, promote_waiting
 
     def compare(self, one_id: int, other_id: int, *, kept_id: int | None = None) -> MergePreview:
         """Preview the merge of two records; the older membership is kept unless ``kept_id`` is given.
@@ -94,7 +79,7 @@ class MergeService(BaseService):
             merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
             for duplicate in merge_preview.find_duplicate_dues(session, *ids):
                 staying, other = (unit.get(Due, due.id) for due in duplicate.pick_due_to_keep(command.staying))
-                self._join_dues(unit, staying, other, today)
+                merge_dues(unit, staying, other, today)
                 session.flush()
             for one_id, other_id in (both for both in shared if both[0] != both[1]):
                 differences = compare_fields(
@@ -147,7 +132,7 @@ class MergeService(BaseService):
         Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
         """
         with self._store.write(N_("Changed organisation")) as unit:
-            change_employer.change_firm(unit, command, self._today(unit), self._add_item)
+            change_employer.change_firm(unit, command, self._today(unit))
 
     def preview_death(self, contact_id: int, on: date | None = None) -> DepartureImpact:
         """List the roles that a contact's death on ``on`` (default: today) ends. Raises ``NotFoundError``."""
@@ -161,7 +146,7 @@ class MergeService(BaseService):
         Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
         """
         with self._store.write("") as unit:
-            record_death(unit, command, self._today(unit), self._add_item, self._promote_waiting)
+            record_death(unit, command, self._today(unit))
 
     def become_contact(self, command: BecomeContact) -> None:
         """Make an existing person a contact of an organisation, optionally ending their membership.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -10,11 +11,13 @@ from secretariat.core.routes import NewsletterRoute
 from secretariat.features.newsletter import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -25,6 +28,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.newsletter import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.newsletter.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @DEMO_STEPS.implement(FEATURE, order=88)

@@ -6,8 +6,13 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    ownerless_tables,
+)
 from secretariat.features.newsletter.rules import BlockKind
 
 
@@ -52,3 +57,9 @@ class Tender(Record):
     link: Mapped[str] = mapped_column(Text, default="")
     answer_by: Mapped[date | None] = mapped_column(default=None)
     domain_ids: Mapped[list[Any]] = mapped_column(Json, default=list)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(IssueBlock, N_("The letter"), file=IssueBlock.digest),
+    *ownerless_tables(N_("The letter"), Issue, Tender),
+)

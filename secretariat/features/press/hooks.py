@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -10,11 +11,15 @@ from secretariat.core.routes import PressRoute
 from secretariat.features.press import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from sqlalchemy.orm import Session
+
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -25,6 +30,20 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.press import models
 
     return [models]
+
+
+@EXTERNAL_PEOPLE.implement(FEATURE, order=10)
+def _list_external_people(session: Session) -> Iterable[ExternalPerson]:
+    from secretariat.features.press.queries import iter_contacts_as_people
+
+    return iter_contacts_as_people(session)
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.press.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @DEMO_STEPS.implement(FEATURE, order=63)

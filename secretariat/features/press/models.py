@@ -5,8 +5,16 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
 from secretariat.features.press.rules import ContactKind
 
 
@@ -65,3 +73,25 @@ class PressCoverage(Record):
     author: Mapped[str] = mapped_column(default="")
     note: Mapped[str] = mapped_column(default="")
     dispatch: Mapped[str] = mapped_column(default="")
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        PressContact,
+        N_("Press and partners"),
+        (
+            pseudonym_column(PressContact.name, N_("Name"), is_identifier=True),
+            erased_column(PressContact.medium, N_("Medium")),
+            erased_column(PressContact.email, N_("E-mail"), is_identifier=True),
+            erased_column(PressContact.phone, N_("Phone")),
+            erased_column(PressContact.subjects, N_("Subjects followed")),
+            erased_column(PressContact.area),
+            erased_column(PressContact.rhythm),
+            kept_column(PressContact.heard_on, N_("Last exchange")),
+            kept_column(PressContact.refused_on, N_("Withdrawn on")),
+        ),
+        known_by=(PressContact.name, PressContact.email),
+        delete_on_erasure=True,
+    ),
+    *ownerless_tables(N_("Press and partners"), PressRelease, PressCoverage),
+)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from collections.abc import Iterator
 from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -12,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key, normalize
+from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
@@ -19,6 +21,7 @@ from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNS
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.features.press.rules import article_key, is_stale
+from secretariat.hookspecs.people import ExternalPerson
 
 
 def _select_release_messages(*columns: Any) -> Select[Any]:
@@ -111,3 +114,13 @@ def is_release_unwanted(message: PendingMessage) -> bool:
     return bool(recipients) and all(
         contact.refused_on or (is_embargoed and not contact.accepts_embargo) for contact in recipients
     )
+
+
+def iter_contacts_as_people(session: Session) -> Iterator[ExternalPerson]:
+    """Yield the press contacts for privacy, including deleted ones that the journal still holds."""
+    last, table = load_last_exchanges(session), PressContact.__tablename__
+    for contact in session.scalars(select(PressContact).where(PressContact.name != "")):
+        yield ExternalPerson(table, contact.id, contact.name, contact.email, last[contact.id], contact.medium)
+    for row_id, (row, deleted_at) in load_deleted_rows(session, PressContact.metadata.tables[table]).items():
+        if row["name"] and row["medium"]:  # anonymised contacts have no medium
+            yield ExternalPerson(table, row_id, row["name"], row["email"], deleted_at, is_deleted=True)

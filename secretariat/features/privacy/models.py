@@ -5,8 +5,17 @@ from datetime import date
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
+from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
 
 
@@ -18,7 +27,7 @@ class DataRequest(Record):
 
     __tablename__ = "data_request"
 
-    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
     name: Mapped[str]
     email: Mapped[str] = mapped_column(default="")
     kind: Mapped[DataSubjectRight] = mapped_column(EnumType(DataSubjectRight))
@@ -44,7 +53,7 @@ class RetentionExtension(Record):
 
     __tablename__ = "reprieve"
 
-    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
     name: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     until: Mapped[date]
@@ -62,3 +71,36 @@ class Erasure(Record):
     party_id: Mapped[int | None] = mapped_column(default=None, index=True)
     erased_on: Mapped[date]
     erased_by: Mapped[str] = mapped_column(default="")
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        DataRequest,
+        N_("Requests about data"),
+        (
+            kept_column(DataRequest.received_on, N_("Received on")),
+            kept_column(DataRequest.kind, N_("Request")),
+            kept_column(DataRequest.answered_on, N_("Answered on")),
+            kept_column(DataRequest.answer, N_("Answer given")),
+            pseudonym_column(DataRequest.name),
+            erased_column(DataRequest.email),
+            erased_column(DataRequest.identity, N_("How the identity was checked")),
+        ),
+        whose=(DataRequest.party_id,),
+        known_by=(DataRequest.name, DataRequest.email),
+    ),
+    PersonalDataSpec(
+        RetentionExtension,
+        N_("Kept longer"),
+        (
+            kept_column(RetentionExtension.until, N_("Until")),
+            erased_column(RetentionExtension.reason, N_("Reason")),
+            pseudonym_column(RetentionExtension.name),
+            erased_column(RetentionExtension.email),
+        ),
+        whose=(RetentionExtension.party_id,),
+        known_by=(RetentionExtension.name, RetentionExtension.email),
+        delete_on_erasure=True,
+    ),
+    *ownerless_tables(N_("Settings"), Retention, Erasure),
+)

@@ -7,8 +7,16 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
+from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStopReason
 
 
@@ -35,7 +43,7 @@ class Project(Record):
 
     title: Mapped[str] = mapped_column(info=ANNOUNCED)
     summary: Mapped[str] = mapped_column(Text, default="")
-    carrier_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=ANNOUNCED)
+    carrier_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=ANNOUNCED | FOLLOWS_MERGE)
     call_title: Mapped[str] = mapped_column(info=ANNOUNCED)
     closes_on: Mapped[date] = mapped_column(info=ANNOUNCED)
     budget: Mapped[Decimal | None] = mapped_column(Cents, default=None)
@@ -57,7 +65,7 @@ class ProjectPartner(Record):
     __extra__ = (UniqueConstraint("project_id", "party_id"),)
 
     project_id: Mapped[int] = mapped_column(ForeignKey("project.id"), index=True)
-    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
     name: Mapped[str] = mapped_column(default="")
 
 
@@ -67,7 +75,7 @@ class Review(Record):
     __tablename__ = "project_review"
 
     project_id: Mapped[int] = mapped_column(ForeignKey("project.id"), index=True)
-    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     marks: Mapped[list[Any] | None] = mapped_column(Json, default=None)
     comment: Mapped[str] = mapped_column(Text, default="")
 
@@ -101,3 +109,37 @@ class FollowUp(Record):
     advance: Mapped[ProjectProgress] = mapped_column(EnumType(ProjectProgress))
     jobs: Mapped[int | None] = mapped_column(default=None)
     text: Mapped[str] = mapped_column(Text, default="")
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Project,
+        N_("Labelled projects"),
+        beside=(Project.carrier_id,),
+        facts=(
+            kept_column(Project.received_on, N_("Day")),
+            kept_column(Project.title, N_("Project")),
+        ),
+    ),
+    PersonalDataSpec(
+        ProjectPartner,
+        N_("Partners of projects"),
+        (
+            kept_column(Project.title, N_("Project")),
+            pseudonym_column(ProjectPartner.name),
+        ),
+        whose=(ProjectPartner.party_id,),
+        known_by=(ProjectPartner.name,),
+    ),
+    PersonalDataSpec(
+        Review,
+        N_("Projects read as a rapporteur"),
+        (
+            kept_column(Project.title, N_("Project")),
+            kept_column(Review.marks),
+            kept_column(Review.comment),
+        ),
+        whose=(Review.person_id,),
+    ),
+    *ownerless_tables(N_("Labelled projects"), LabelRules, Examination, FollowUp),
+)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -12,8 +13,10 @@ from secretariat.features.related_members import FEATURE
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 if TYPE_CHECKING:
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.meetings.rows import MeetingDetail
     from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
@@ -25,6 +28,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.related_members import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.related_members.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @DEMO_STEPS.implement(FEATURE, order=80)

@@ -2,7 +2,11 @@
 
 from sqlalchemy.orm import Mapped
 
+from secretariat.core.i18n import N_
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+)
 
 
 class RelatedMembersSettings(Record):
@@ -15,3 +19,6 @@ class RelatedMembersSettings(Record):
     days: Mapped[int]
     sponsored: Mapped[int]
     proxies: Mapped[int]
+
+
+PERSONAL_DATA_SPECS = (PersonalDataSpec(RelatedMembersSettings, N_("Settings")),)

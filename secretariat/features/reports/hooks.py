@@ -13,11 +13,13 @@ from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit, WriteUnit
     from secretariat.demo.context import DemoContext
@@ -31,6 +33,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.reports import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=90)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.reports.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE)

@@ -5,8 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    ownerless_tables,
+)
 from secretariat.features.reports.rules import ReportCard
 
 
@@ -58,3 +62,6 @@ class ReportText(Record):
     card: Mapped[ReportCard] = mapped_column(EnumType(ReportCard))
     text: Mapped[str] = mapped_column(Text)
     is_typed: Mapped[bool] = mapped_column(default=True)
+
+
+PERSONAL_DATA_SPECS = (*ownerless_tables(N_("Activity report"), ReportVersion, ReportFigure, ReportText),)

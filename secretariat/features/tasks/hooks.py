@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -10,8 +10,10 @@ from secretariat.features.tasks import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 if TYPE_CHECKING:
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
 
@@ -21,6 +23,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.tasks import models
 
     return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=20)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.tasks.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE)

@@ -5,9 +5,15 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.features.members.models import DELETE_WITH_PARTY
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+)
+from secretariat.features.members.models import DELETE_WITH_PARTY, FOLLOWS_MERGE
 from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
 
 
@@ -21,7 +27,7 @@ class Note(Record):
     __tablename__ = "note"
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
-    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, default=None)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, default=None, info=FOLLOWS_MERGE)
     kind: Mapped[NoteKind] = mapped_column(EnumType(NoteKind), default=NoteKind.NOTE)
     at: Mapped[datetime] = mapped_column(UtcDateTime)
     author: Mapped[str] = mapped_column(default="")
@@ -82,3 +88,47 @@ class PartyFile(Record):
     name: Mapped[str]
     added_at: Mapped[datetime] = mapped_column(UtcDateTime)
     author: Mapped[str] = mapped_column(default="")
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Note,
+        N_("Notes and calls"),
+        (
+            kept_column(Note.at, N_("Day")),
+            erased_column(Note.subject, N_("Subject")),
+            erased_column(Note.text, N_("Text")),
+            erased_column(Note.author),
+        ),
+        whose=(Note.party_id, Note.person_id),
+        delete_on_erasure=True,
+        active_on=Note.at,
+    ),
+    PersonalDataSpec(
+        Task,
+        N_("Tasks"),
+        (
+            kept_column(Task.due_on, N_("Day")),
+            erased_column(Task.text, N_("Text")),
+            erased_column(Task.progress, N_("Text")),
+            erased_column(Task.author),
+            erased_column(Task.assignee),
+        ),
+        whose=(Task.party_id, Task.note_id),
+        delete_on_erasure=True,
+    ),
+    PersonalDataSpec(
+        PartyFile,
+        N_("Documents"),
+        (
+            kept_column(PartyFile.added_at, N_("Day")),
+            erased_column(PartyFile.name, N_("Name")),
+            erased_column(PartyFile.author),
+            kept_column(PartyFile.digest),
+        ),
+        whose=(PartyFile.party_id,),
+        delete_on_erasure=True,
+        file=PartyFile.digest,
+    ),
+    PersonalDataSpec(Objective, N_("Objectives")),
+)

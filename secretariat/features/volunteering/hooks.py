@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from types import ModuleType
 from typing import TYPE_CHECKING
@@ -10,10 +11,12 @@ from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
 from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.people import MERGE_COUNTERS, PERSONAL_DATA, RowCounter
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.rows import PeriodAccounts
 
@@ -23,6 +26,20 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.volunteering import models
 
     return [models]
+
+
+@MERGE_COUNTERS.implement(FEATURE)
+def _get_merge_counter() -> RowCounter:
+    from secretariat.features.volunteering.personal_data import HOURS_COUNTER
+
+    return HOURS_COUNTER
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.volunteering.personal_data import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
 
 
 @DEMO_STEPS.implement(FEATURE, order=60)

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import Cents
 from secretariat.db.model_base import Record
+from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class VolunteerHours(Record):
@@ -15,8 +16,10 @@ class VolunteerHours(Record):
 
     __tablename__ = "hours_given"
 
-    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    organisation_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    organisation_id: Mapped[int | None] = mapped_column(
+        ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE
+    )
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
     given_on: Mapped[date] = mapped_column(index=True)

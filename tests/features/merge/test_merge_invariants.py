@@ -17,8 +17,8 @@ from secretariat.db.store import Store
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.models import Party
-from secretariat.features.merge.queries.fk_policy import OnMerge, get_merge_policies
+from secretariat.features.members.models import OnMerge, Party
+from secretariat.features.merge.queries.fk_policy import get_merge_policies
 from secretariat.features.merge.rules import is_same_person
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.undo_used import make
@@ -29,7 +29,7 @@ pytestmark = [pytest.mark.both_databases, pytest.mark.slow]
 
 
 def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:
-    """Say of a new one in ``merge/queries/fk_policy.py`` whether it follows the record: it nearly always does."""
+    """A new one nearly always needs ``info=FOLLOWS_MERGE`` on its column."""
     assert len(get_merge_policies()) > 40
     assert not [
         f"{column.table.name}.{column.name}" for column, policy in get_merge_policies().items() if policy is None

@@ -13,13 +13,13 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.db.model_base import Base
+from secretariat.db.personal_data import get_mapped_column
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, Purpose, State
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, SPECS_BY_TABLE
-from secretariat.features.privacy.queries.erasure_policy_types import get_mapped_column
+from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS, SPECS_BY_TABLE
 from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
 from secretariat.features.tasks.commands import AddNote
 from tests.helpers.proofreading import extract_pdf_text
@@ -41,7 +41,7 @@ from tests.helpers.tables import assert_undoable
 pytestmark = pytest.mark.both_databases
 
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-_ADD = "declare it in secretariat/features/privacy/queries/data_inventory.py"
+_ADD = "declare it through the PERSONAL_DATA hook of its feature"
 
 
 @pytest.fixture

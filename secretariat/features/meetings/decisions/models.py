@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
 from secretariat.features.meetings.decisions.rules import DecisionHorizon, DecisionState
+from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class MeetingDecision(Record):
@@ -21,7 +22,7 @@ class MeetingDecision(Record):
     resolution_id: Mapped[int | None] = mapped_column(ForeignKey("resolution.id"), default=None, index=True)
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
     text: Mapped[str] = mapped_column(Text)
-    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
     responsible: Mapped[str] = mapped_column(default="")
     due_on: Mapped[date | None] = mapped_column(default=None, index=True)
     state: Mapped[DecisionState] = mapped_column(EnumType(DecisionState), default=DecisionState.TO_DO)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import date, timedelta
 
 from secretariat.core.errors import UserError, ValidationError
@@ -14,6 +13,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.events.models import Registration
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine
 from secretariat.features.meetings.queries import load_roll_record
+from secretariat.features.meetings.service.agenda_and_documents import insert_agenda_item
 from secretariat.features.members import queries as members
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.edit_member import end_contact, set_roles
@@ -28,7 +28,6 @@ from secretariat.features.merge.rows import DepartureImpact
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.models import Task
 
-AddItem = Callable[[WriteUnit, Meeting, MeetingAgendaItem], None]
 _MAX_TASK_LENGTH = 200
 
 
@@ -50,7 +49,7 @@ def add_person_as_contact(unit: WriteUnit, person: Party, command: ChangeFirm | 
     return firm
 
 
-def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: AddItem) -> None:
+def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
     """Move a contact to another organisation, with the chosen registrations and clubs.
 
     Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
@@ -115,17 +114,17 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
         _leave_club(unit, unit.get(Mandate, affiliation.id), since, firm if follows else None)
     if impact.seats:
         title = _("Mandate of {person}, who leaves {name}", person=impact.name, name=impact.former_firm.name)
-        refer_seats_to_board(unit, impact, title, since, today, add_item)
+        refer_seats_to_board(unit, impact, title, since, today)
 
 
-def refer_seats_to_board(
-    unit: WriteUnit, impact: DepartureImpact, title: str, since: date, today: date, add_item: AddItem
-) -> None:
+def refer_seats_to_board(unit: WriteUnit, impact: DepartureImpact, title: str, since: date, today: date) -> None:
     """Put a departing person's seats on the next board agenda, or create a task if none is planned."""
     if (board := find_next_board_meeting(unit.session, today)) is None:
         add_departure_task(unit, impact, since, _("To put before the board: {subject}", subject=title))
     else:
-        add_item(unit, board, MeetingAgendaItem(title=title, details="\n".join(seat.title for seat in impact.seats)))
+        insert_agenda_item(
+            unit, board, MeetingAgendaItem(title=title, details="\n".join(seat.title for seat in impact.seats))
+        )
 
 
 def replace_representative(

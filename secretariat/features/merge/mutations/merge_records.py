@@ -19,7 +19,15 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Allocation, Due, Payment
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
-from secretariat.features.members.models import Headcount, Membership, MembershipState, Party, PartyAddress, PartyMerge
+from secretariat.features.members.models import (
+    Headcount,
+    Membership,
+    MembershipState,
+    OnMerge,
+    Party,
+    PartyAddress,
+    PartyMerge,
+)
 from secretariat.features.members.mutations.rename_and_convert_party import (
     set_former_names,
     update_name_references,
@@ -36,7 +44,7 @@ from secretariat.features.merge.queries.field_comparison import (
     HEADCOUNT,
     NAME,
 )
-from secretariat.features.merge.queries.fk_policy import OnMerge, get_merge_policies
+from secretariat.features.merge.queries.fk_policy import get_merge_policies
 from secretariat.features.merge.queries.meetings_protected_from_merge import belongs_to_final_meeting
 from secretariat.features.merge.rules import rank_membership_state
 

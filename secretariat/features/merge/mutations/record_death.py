@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
@@ -11,15 +10,14 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Mandate
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rows import PromotedParticipant
 from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.service.registration_and_check_in import promote_waiting
 from secretariat.features.members.models import Consent, Contact
 from secretariat.features.members.mutations.edit_member import end_contact
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.rules import State
 from secretariat.features.merge.commands import RecordDeath
 from secretariat.features.merge.mutations.change_employer import (
-    AddItem,
     add_departure_task,
     refer_seats_to_board,
     replace_representative,
@@ -34,12 +32,8 @@ from secretariat.features.merge.queries.mail_to_deceased import DEATH_RECORDED
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.task_mutations import flag_tasks_of_deceased
 
-PromoteWaiting = Callable[[WriteUnit, Event], Sequence[PromotedParticipant]]
 
-
-def record_death(
-    unit: WriteUnit, command: RecordDeath, today: date, add_item: AddItem, promote_waiting: PromoteWaiting
-) -> None:
+def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
     """End a deceased person's contacts, registrations, mandates, consents and membership.
 
     Raises ``ValidationError`` for an impossible date, ``ContactChangeError`` if the contact has already left, and a
@@ -80,7 +74,7 @@ def record_death(
         mandate.ended_on, mandate.end_reason = max(day, mandate.starts_on), _("Death")
     if impact.seats:
         refer_seats_to_board(
-            unit, impact, _("Vacant seat after the death of {person}", person=impact.name), today, today, add_item
+            unit, impact, _("Vacant seat after the death of {person}", person=impact.name), today, today
         )
     for consent in session.query(Consent).filter_by(party_id=person_id, withdrawn_on=None).all():
         consent.withdrawn_on = max(day, consent.given_on)

@@ -13,6 +13,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.model_base import Record
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due, Invoice, Payment
@@ -45,7 +46,7 @@ from secretariat.features.merge.queries.meetings_protected_from_merge import (
 from secretariat.features.merge.rows import DuplicateDueOption, DuplicateDues, MergeEffect, MergePreview
 from secretariat.features.merge.rules import MergeBlockedByMeetingError
 from secretariat.features.tasks.models import Note, PartyFile, Task
-from secretariat.features.volunteering.models import VolunteerHours
+from secretariat.hookspecs.people import MERGE_COUNTERS, RowCounter
 
 _Shared = Sequence[tuple[ContactRow, ContactRow]]
 
@@ -128,24 +129,29 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
     return tuple(duplicates)
 
 
-def format_row_count(kind: type[Record], count: int) -> tuple[str, str] | None:
-    """Return (icon name, text) for a count of rows of a model; None for zero or an unlisted model."""
-    labels = {
-        Contact: ("people", ngettext("{count} contact", "{count} contacts", count)),
-        Headcount: ("people", ngettext("{count} headcount", "{count} headcounts", count)),
-        Due: ("euro", ngettext("{count} due", "{count} dues", count)),
-        Payment: ("euro", ngettext("{count} payment", "{count} payments", count)),
-        Invoice: ("euro", ngettext("{count} invoice", "{count} invoices", count)),
-        Registration: ("calendar", ngettext("{count} registration", "{count} registrations", count)),
-        Mandate: ("usercheck", ngettext("{count} mandate", "{count} mandates", count)),
-        VolunteerHours: ("clock", ngettext("{count} line of hours given", "{count} lines of hours given", count)),
-        Proxy: ("vote", ngettext("{count} proxy", "{count} proxies", count)),
-        Message: ("mail", ngettext("{count} message", "{count} messages", count)),
-        Note: ("note", ngettext("{count} note", "{count} notes", count)),
-        Task: ("check", ngettext("{count} task", "{count} tasks", count)),
-        PartyFile: ("file", ngettext("{count} file", "{count} files", count)),
-    }
-    return labels.get(kind) if count else None
+_COUNTERS = (
+    RowCounter(Contact, "people", lambda count: ngettext("{count} contact", "{count} contacts", count)),
+    RowCounter(Headcount, "people", lambda count: ngettext("{count} headcount", "{count} headcounts", count)),
+    RowCounter(Due, "euro", lambda count: ngettext("{count} due", "{count} dues", count)),
+    RowCounter(Payment, "euro", lambda count: ngettext("{count} payment", "{count} payments", count)),
+    RowCounter(Invoice, "euro", lambda count: ngettext("{count} invoice", "{count} invoices", count)),
+    RowCounter(
+        Registration, "calendar", lambda count: ngettext("{count} registration", "{count} registrations", count)
+    ),
+    RowCounter(Mandate, "usercheck", lambda count: ngettext("{count} mandate", "{count} mandates", count)),
+    RowCounter(Proxy, "vote", lambda count: ngettext("{count} proxy", "{count} proxies", count)),
+    RowCounter(Message, "mail", lambda count: ngettext("{count} message", "{count} messages", count)),
+    RowCounter(Note, "note", lambda count: ngettext("{count} note", "{count} notes", count)),
+    RowCounter(Task, "check", lambda count: ngettext("{count} task", "{count} tasks", count)),
+    RowCounter(PartyFile, "file", lambda count: ngettext("{count} file", "{count} files", count)),
+)
+
+
+def load_row_counters(session: Session) -> dict[type[Record], RowCounter]:
+    """Load, by model, the counters of the tables that previews announce; none is of a feature that is off."""
+    features = load_enabled_features(session)
+    counters = (*_COUNTERS, *(build() for build in MERGE_COUNTERS.enabled(features)))
+    return {counter.kind: counter for counter in counters if counter.kind is not Invoice or "invoices" in features}
 
 
 def build_party_filter(kind: type[Record], *party_ids: int) -> Any:
@@ -158,8 +164,9 @@ def build_party_filter(kind: type[Record], *party_ids: int) -> Any:
     return or_(*(column.in_(party_ids) for column in columns))
 
 
-def _format_counts(*counts: tuple[type[Record], int]) -> str:
-    return ", ".join(label[1] for kind, count in counts if (label := format_row_count(kind, count)))
+def _format_counts(*counts: tuple[type[Record], int], more: Sequence[RowCounter] = ()) -> str:
+    counters = {counter.kind: counter for counter in (*_COUNTERS, *more)}
+    return ", ".join(counters[kind].format_count(count) for kind, count in counts if count)
 
 
 def _describe_assemblies(session: Session, ids: tuple[int, int], on: date) -> Iterator[MergeEffect]:
@@ -267,8 +274,9 @@ def _describe_other_rows(session: Session, absorbed_id: int) -> Iterator[MergeEf
         ) or 0
 
     coming = Proxy.meeting_id.in_(select(Meeting.id).where(Meeting.state.in_(UPCOMING_STATES)))
-    kinds = (Note, Task, PartyFile, Message, VolunteerHours)
-    if title := _format_counts(count(Mandate), count(Proxy, coming), *map(count, kinds)):
+    contributed = [build() for build in MERGE_COUNTERS.enabled(load_enabled_features(session))]
+    kinds: tuple[type[Record], ...] = (Note, Task, PartyFile, Message, *(counter.kind for counter in contributed))
+    if title := _format_counts(count(Mandate), count(Proxy, coming), *map(count, kinds), more=contributed):
         yield MergeEffect(icon="folder", title=title, detail=_("from the absorbed record"))
 
 

@@ -18,9 +18,10 @@ from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.merge.queries import find_anonymised_name, load_merge
 from secretariat.features.merge.queries.fk_policy import SEALED_TABLES, get_merge_policies
 from secretariat.features.merge.queries.meetings_protected_from_merge import belongs_to_final_meeting
-from secretariat.features.merge.queries.merge_preview import build_party_filter, find_merge_obstacle, format_row_count
+from secretariat.features.merge.queries.merge_preview import build_party_filter, find_merge_obstacle, load_row_counters
 from secretariat.features.merge.rows import MergeEffect, MergeRow, UnmergePreview
 from secretariat.features.merge.rules import CannotUnmergeError
+from secretariat.hookspecs.people import RowCounter
 
 
 class RevertibleMerge:
@@ -70,6 +71,7 @@ def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:
     """List the data that unmerging restores and the data that stays merged. Raises ``NotFoundError``."""
     merge = load_merge(session, merge_id)
     merged = RevertibleMerge(session, merge)
+    counters = load_row_counters(session)
     restored_ids: dict[type[Record], set[int]] = {}
     for row_change in merged.row_changes:
         columns = (column.name for column in get_merge_policies() if column.table.name == row_change.table)
@@ -85,22 +87,25 @@ def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:
         )
         or 0
         for kind in dict.fromkeys(get_model_class(column.table.name) for column in get_merge_policies())
-        if format_row_count(kind, 1)
+        if kind in counters
     }
     return UnmergePreview(
         merge=merge,
         obstacle=str(merged.obstacle or ""),
         returns=(
             MergeEffect(icon="card", title=_("Its fields and its number, as they were")),
-            *_describe_counts({kind: len(ids) for kind, ids in restored_ids.items()}),
+            *_describe_counts(counters, {kind: len(ids) for kind, ids in restored_ids.items()}),
         ),
-        stays=(*_describe_counts(later_counts), *_describe_irreversible_dues(session, merged)),
+        stays=(*_describe_counts(counters, later_counts), *_describe_irreversible_dues(session, merged)),
     )
 
 
-def _describe_counts(counts: Mapping[type[Record], int]) -> Iterator[MergeEffect]:
-    for icon, title in filter(None, (format_row_count(kind, count) for kind, count in counts.items())):
-        yield MergeEffect(icon=icon, title=title)
+def _describe_counts(
+    counters: Mapping[type[Record], RowCounter], counts: Mapping[type[Record], int]
+) -> Iterator[MergeEffect]:
+    for kind, count in counts.items():
+        if count and kind in counters:
+            yield MergeEffect(icon=counters[kind].icon, title=counters[kind].format_count(count))
 
 
 def _describe_irreversible_dues(session: Session, merged: RevertibleMerge) -> Iterator[MergeEffect]:

@@ -13,11 +13,10 @@ from sqlalchemy import select, update
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.db.change_journal import journal_change, journal_entry, pack_row_values, unpack_row_values
+from secretariat.db.journal_reading import chunk_ids, unpack_block_rows
+from secretariat.db.personal_data import PersonalDataSpec
 from secretariat.features.privacy.mutations.anonymize_rows import RowAnonymizer
-from secretariat.features.privacy.queries.data_inventory import SPECS_BY_TABLE
-from secretariat.features.privacy.queries.deleted_rows_from_history import chunk_ids, unpack_block_rows
-from secretariat.features.privacy.queries.erasure_policy_types import PersonalDataSpec
-from secretariat.features.privacy.queries.rows_mentioning_people import contains_trace
+from secretariat.features.privacy.queries.rows_mentioning_people import SPECS_BY_TABLE, contains_trace
 from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings
 
 _BATCH_SIZE = 2_000

@@ -11,14 +11,18 @@ from sqlalchemy import delete, update
 from secretariat.core.errors import StaleRecordError
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.change_journal import RowChange
+from secretariat.db.journal_reading import Values, chunk_ids
+from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Invoice
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.features.privacy.queries.deleted_rows_from_history import Values, chunk_ids
-from secretariat.features.privacy.queries.erasure_policy_types import ErasurePolicy, PersonalDataSpec, get_erased_value
-from secretariat.features.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    get_data_spec,
+    load_rows_by_column,
+)
 
 _NAME_COLUMNS = (Party.civility.key, Party.first_name.key, Party.folded_name.key)
 

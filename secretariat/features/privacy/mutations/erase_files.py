@@ -13,16 +13,19 @@ from secretariat.db.attachment_chunk_deduplication import (
     store_blob_pieces,
 )
 from secretariat.db.attachments import attachment
+from secretariat.db.journal_reading import Values, chunk_ids
+from secretariat.db.personal_data import PersonalDataSpec
 from secretariat.features.accounting.models import AccountantExport, BankStatement
 from secretariat.features.dues.models import Invoice
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.privacy.mutations.anonymize_rows import RowAnonymizer
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.features.privacy.queries.deleted_rows_from_history import Values, chunk_ids
 from secretariat.features.privacy.queries.erasure_plan import iter_voucher_files, load_online_statements_with_files
-from secretariat.features.privacy.queries.erasure_policy_types import PersonalDataSpec
 from secretariat.features.privacy.queries.files_mentioning_people import FileMentions, load_digests_in_use
-from secretariat.features.privacy.queries.rows_mentioning_people import load_rows_by_column
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    get_data_spec,
+    load_rows_by_column,
+)
 
 
 def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *, with_documents: bool) -> None:

@@ -18,11 +18,11 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.text_normalization import NamesakeGroups, has_same_words, normalize
 from secretariat.db.change_journal import load_insertion_times
+from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.charters.models import CharterSignature
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
-from secretariat.features.dues.models import Due, Invoice, Payment
+from secretariat.features.dues.models import Due, Invoice
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
@@ -31,18 +31,15 @@ from secretariat.features.members.models import Consent, Contact, Membership, Pa
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.name_parsing import split_full_name
-from secretariat.features.press.models import PressContact
-from secretariat.features.press.queries import load_last_exchanges
 from secretariat.features.privacy.models import Erasure, RetentionExtension
 from secretariat.features.privacy.queries import load_retention_years
-from secretariat.features.privacy.queries.deleted_rows_from_history import load_deleted_rows
+from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
-from secretariat.features.tasks.models import Note
-from secretariat.features.volunteering.models import VolunteerHours
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
 _GOVERNING_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
-_OUTSIDER_ID_BASE = -(2**30)  # below the ids of guests and deleted records
+_EXTERNAL_ID_BASE = -(2**30)  # below the ids of guests and deleted records
 _COMING = EXPECTED | {RegistrationState.WAITING}
 
 
@@ -117,7 +114,7 @@ class _DataSubjectLoader:
         self._collect_memberships()
         self._collect_mandates()
         self._collect_registrations()
-        self._collect_outsiders()
+        self._collect_external_people()
         self._collect_deleted()
         self._collect_activity()
         self._collect_extensions()
@@ -250,32 +247,15 @@ class _DataSubjectLoader:
                 message = N_("{name} is expected at “{title}”: cancel this registration first.")
                 person.add_active_role(N_("Expected at an event"), message, title=row.title)
 
-    def _collect_outsiders(self) -> None:
-        """Collect press contacts, and persons without a record who signed a charter."""
-        last = load_last_exchanges(self._session)
-        for contact in self._session.scalars(select(PressContact).where(PressContact.name != "")):
-            person = self._add_outsider(PressContact, contact.id, contact.name, contact.email)
-            person.organisation = person.organisation or contact.medium
-            self._record_activity(person, last[contact.id], RetentionCategory.OUTSIDER)
-        for row_id, (row, deleted_at) in load_deleted_rows(self._session, PressContact.__table__).items():  # type: ignore[arg-type]
-            if row["name"] and row["medium"]:  # anonymised contacts have no medium
-                self._record_activity(
-                    self._add_outsider(PressContact, row_id, row["name"], row["email"]),
-                    self._to_local_date(deleted_at),
-                    RetentionCategory.DELETED,
-                )
-        for signature in self._session.scalars(
-            select(CharterSignature).where(CharterSignature.party_id.is_(None), CharterSignature.is_person)
-        ):
-            person = self._add_outsider(CharterSignature, signature.id, signature.name, signature.email)
-            self._record_activity(person, signature.withdrawn_on or signature.signed_on, RetentionCategory.OUTSIDER)
-
-    def _add_outsider(
-        self, kind: type[PressContact | CharterSignature], row_id: int, name: str, email: str
-    ) -> _PersonAccumulator:
-        person = self._get_or_create(_OUTSIDER_ID_BASE - 2 * row_id - (kind is CharterSignature), name, email)
-        person.other_rows.add((kind.__tablename__, row_id))
-        return person
+    def _collect_external_people(self) -> None:
+        sources = EXTERNAL_PEOPLE.all()
+        for index, list_people in enumerate(sources):
+            for row in list_people(self._session):
+                person = self._get_or_create(_EXTERNAL_ID_BASE - len(sources) * row.row_id - index, row.name, row.email)
+                person.other_rows.add((row.table, row.row_id))
+                person.organisation = person.organisation or row.organisation
+                category = RetentionCategory.DELETED if row.is_deleted else RetentionCategory.OUTSIDER
+                self._record_activity(person, self._to_local_date(row.last_active), category)
 
     def _collect_deleted(self) -> None:
         for party_id, (row, deleted_at) in load_deleted_rows(self._session, Party.__table__).items():  # type: ignore[arg-type]
@@ -294,16 +274,11 @@ class _DataSubjectLoader:
 
     def _collect_activity(self) -> None:
         """Restart retention at the latest activity; a debt or newsletter consent suspends it."""
-        for party_column, date_column in (
-            (Note.party_id, Note.at),
-            (Note.person_id, Note.at),
-            (Payment.party_id, Payment.paid_on),
-            (VolunteerHours.person_id, VolunteerHours.given_on),
-        ):
-            for person, row in self._iter_person_rows(
-                select(party_column, func.max(date_column)).group_by(party_column)
-            ):
-                self._record_activity(person, self._to_local_date(row[1]), RetentionCategory.CONTACT)
+        for spec in PERSONAL_DATA_SPECS:
+            for party_column in spec.whose if spec.active_on is not None else ():
+                query = select(party_column, func.max(spec.active_on)).group_by(party_column)
+                for person, row in self._iter_person_rows(query):
+                    self._record_activity(person, self._to_local_date(row[1]), RetentionCategory.CONTACT)
         subscribers = select(Consent.party_id).where(
             Consent.purpose == Purpose.NEWSLETTER, Consent.withdrawn_on.is_(None)
         )

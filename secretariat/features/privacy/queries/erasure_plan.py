@@ -9,18 +9,22 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.db.journal_reading import Values
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.accounting.models import AccountantExport, BankAccount, BankLine, BankStatement
 from secretariat.features.dues.models import Due, Payment
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import IN_PROGRESS_STATES
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.privacy.models import DataRequest
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.features.privacy.queries.deleted_rows_from_history import Values
-from secretariat.features.privacy.queries.erasure_policy_types import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.privacy.queries.files_mentioning_people import FileMentions
-from secretariat.features.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    get_data_spec,
+    load_rows_by_column,
+)
 from secretariat.features.privacy.rows import ErasurePlan
 from secretariat.features.privacy.rules import VOUCHER_YEARS, DataSubjectRight, years_after
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceKind

@@ -15,14 +15,17 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
+from secretariat.db.journal_reading import CHUNK_SIZE, Values
 from secretariat.db.model_base import Base
+from secretariat.db.personal_data import PersonalDataSpec
 from secretariat.features.accounting.models import AccountantExport, BankStatement
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS
-from secretariat.features.privacy.queries.deleted_rows_from_history import CHUNK_SIZE, Values
-from secretariat.features.privacy.queries.erasure_policy_types import PersonalDataSpec
-from secretariat.features.privacy.queries.rows_mentioning_people import PersonalDataScan, contains_trace
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    contains_trace,
+)
 from secretariat.features.privacy.queries.subject_access_export import find_row_label
 
 TextExtractor = Callable[[bytes, str], str]

@@ -13,7 +13,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.db.journal_reading import Values, chunk_ids, iter_former_values, load_deleted_rows
 from secretariat.db.model_base import Record
+from secretariat.db.personal_data import Attribute, ErasurePolicy, LegalRetention, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.models import Association
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.models import Message, MessageFile
@@ -22,20 +24,6 @@ from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.members.models import Contact, Party, PartyAddress
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.name_parsing import email_contains_name, split_full_name
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.features.privacy.queries.deleted_rows_from_history import (
-    Values,
-    chunk_ids,
-    iter_former_values,
-    load_deleted_rows,
-)
-from secretariat.features.privacy.queries.erasure_policy_types import (
-    Attribute,
-    ErasurePolicy,
-    LegalRetention,
-    PersonalDataSpec,
-    get_mapped_column,
-)
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.rules import VOUCHER_YEARS, years_after
 from secretariat.features.privacy.rules.pii_matching_and_redaction import (
@@ -49,6 +37,16 @@ from secretariat.features.privacy.rules.pii_matching_and_redaction import (
     iter_value_traces,
 )
 from secretariat.features.tasks.models import Note, PartyFile, Task
+from secretariat.hookspecs.people import PERSONAL_DATA
+
+PERSONAL_DATA_SPECS = tuple(spec for declare in PERSONAL_DATA.all() for spec in declare())
+SPECS_BY_TABLE = {spec.name: spec for spec in PERSONAL_DATA_SPECS}
+
+
+def get_data_spec(kind: type[Record]) -> PersonalDataSpec:
+    """Return the personal data declaration of a model's table."""
+    return SPECS_BY_TABLE[kind.__tablename__]
+
 
 _HELD = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CLOSED)
 _IDENTIFYING_SPECS = tuple(

@@ -14,6 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import TextChoices, _
 from secretariat.db.change_journal import from_journal_value, to_journal_value
+from secretariat.db.journal_reading import Values, iter_former_values
+from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
@@ -22,14 +24,12 @@ from secretariat.features.members.rows import ConsentRow
 from secretariat.features.members.rules import Purpose
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
-from secretariat.features.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.features.privacy.queries.deleted_rows_from_history import Values, iter_former_values
-from secretariat.features.privacy.queries.erasure_policy_types import (
-    PersonalColumnSpec,
-    PersonalDataSpec,
-    get_mapped_column,
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    get_data_spec,
+    load_rows_by_column,
 )
-from secretariat.features.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings
 

@@ -16,10 +16,13 @@ from secretariat.features.privacy.models import DataRequest, Erasure
 from secretariat.features.privacy.mutations.anonymize_change_history import anonymize_history
 from secretariat.features.privacy.mutations.anonymize_rows import RowAnonymizer
 from secretariat.features.privacy.mutations.erase_files import remove_rows_and_files
-from secretariat.features.privacy.queries.data_inventory import get_data_spec
 from secretariat.features.privacy.queries.erasure_plan import build_erasure_plan, iter_erasure_obstacles
 from secretariat.features.privacy.queries.files_mentioning_people import find_file_mentions, is_saved_email
-from secretariat.features.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PersonalDataScan,
+    get_data_spec,
+    load_rows_by_column,
+)
 from secretariat.features.privacy.rows import ErasurePlan
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher

@@ -1,4 +1,8 @@
-"""Define how a table declares its row owners, erasure policies and legal retention."""
+"""Define how a table declares its row owners, erasure policies and legal retention (decision 057).
+
+Exports and erasure are driven by these declarations. A test fails for a missing table, an undeclared link to a party,
+or a text column without an erasure policy in a table with owners.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,6 @@ from sqlalchemy.types import TypeDecorator
 
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
-from secretariat.features.members.models import Party
 
 Attribute = InstrumentedAttribute[Any]
 
@@ -75,6 +78,7 @@ class PersonalDataSpec:
     of another table: when the person's row there refers to it), or when a column in ``known_by`` mentions the person.
     Links in ``beside`` add a row to a person's export without making the person its owner. Owned rows are deleted if
     ``delete_on_erasure``. Voucher retention starts at the date in ``dated``; ``file`` is the attachment column.
+    The date in ``active_on`` counts as dealings with the parties in ``whose``, and restarts their retention period.
     """
 
     kind: type[Record]
@@ -87,6 +91,7 @@ class PersonalDataSpec:
     law: LegalRetention | None = None
     dated: Attribute | None = None
     file: Attribute | None = None
+    active_on: Attribute | None = None
 
     @property
     def table(self) -> Table:
@@ -98,7 +103,7 @@ class PersonalDataSpec:
 
     @property
     def has_owners(self) -> bool:
-        return self.kind is Party or bool(self.whose or self.known_by)
+        return self.name == "party" or bool(self.whose or self.known_by)
 
     @cached_property
     def text_columns(self) -> tuple[str, ...]:
@@ -113,6 +118,11 @@ class PersonalDataSpec:
     def iter_columns_with_policy(self, policy: ErasurePolicy) -> Iterator[str]:
         """Yield the names of the columns that have this erasure policy."""
         return (name for name, fact in self.column_specs.items() if fact.policy is policy)
+
+
+def ownerless_tables(title: str, *kinds: type[Record], law: LegalRetention | None = None) -> list[PersonalDataSpec]:
+    """Declare tables whose rows belong to nobody. Their texts are still searched for names."""
+    return [PersonalDataSpec(kind, title, law=law) for kind in kinds]
 
 
 def get_mapped_column(attribute: Attribute) -> Column[Any]:

@@ -1,0 +1,181 @@
+"""Declare the personal data of meetings, most of which the law requires keeping."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from secretariat.core.i18n import N_
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.live_meeting.models import (
+    AttendeeMovement,
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+    OfficerHandover,
+)
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.models import (
+    Annex,
+    Attendance,
+    Meeting,
+    MeetingAgendaItem,
+    MeetingDocument,
+    MeetingMinutes,
+    Roll,
+    RollLine,
+)
+from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.voting.models import (
+    BallotMark,
+    Candidate,
+    CandidateVotes,
+    Election,
+    ElectionRound,
+    NamedVote,
+    OnlineBox,
+    OnlineVote,
+    Recusal,
+    Resolution,
+    VoteCount,
+)
+
+_MEETING = (kept_column(Meeting.held_on, N_("Day")), kept_column(Meeting.title, N_("Meeting")))
+_meeting_spec = partial(PersonalDataSpec, law=LegalRetention.MEETING)
+
+PERSONAL_DATA_SPECS = (
+    *ownerless_tables(
+        N_("Meetings"), Meeting, MeetingAgendaItem, Roll, Election, Resolution, law=LegalRetention.MEETING
+    ),
+    PersonalDataSpec(MeetingMinutes, N_("Minutes"), law=LegalRetention.MEETING),
+    *ownerless_tables("", SignedDocument, Seal, OnlineVote, law=LegalRetention.MEETING),
+    *ownerless_tables(
+        N_("Meetings"),
+        LiveMeetingPause,
+        LiveMeetingNote,
+        VoteCount,
+        ElectionRound,
+        OnlineBox,
+        law=LegalRetention.MEETING,
+    ),
+    _meeting_spec(MeetingDocument, N_("Meetings"), file=MeetingDocument.digest),
+    _meeting_spec(Annex, N_("Meetings"), file=Annex.digest),
+    _meeting_spec(
+        RollLine,
+        N_("Lists of voters"),
+        (
+            *_MEETING,
+            kept_column(RollLine.votes, N_("Votes")),
+            pseudonym_column(RollLine.name),
+            pseudonym_column(RollLine.sort_key),
+            kept_column(RollLine.number),
+            kept_column(RollLine.representative),
+            kept_column(RollLine.college),
+            kept_column(RollLine.reasons),
+            erased_column(RollLine.correction, N_("Note")),
+        ),
+        whose=(RollLine.party_id,),
+    ),
+    _meeting_spec(
+        Attendance,
+        N_("Attendance at meetings"),
+        (
+            *_MEETING,
+            kept_column(Attendance.presence, N_("Presence")),
+            kept_column(Attendance.name, N_("Name")),
+            kept_column(Attendance.organisation, N_("Organisation")),
+            kept_column(Attendance.title),
+            kept_column(Attendance.represented_by),
+        ),
+        whose=(Attendance.party_id,),
+        known_by=(Attendance.name,),
+    ),
+    _meeting_spec(
+        AttendeeMovement,
+        N_("Arrivals and departures"),
+        (
+            *_MEETING,
+            kept_column(AttendeeMovement.at, N_("Hour")),
+            kept_column(AttendeeMovement.person, N_("Person")),
+        ),
+        whose=(AttendeeMovement.party_id,),
+        known_by=(AttendeeMovement.person,),
+    ),
+    _meeting_spec(
+        Proxy,
+        N_("Pouvoirs"),
+        (
+            *_MEETING,
+            kept_column(Proxy.giver_id, N_("Given by")),
+            kept_column(Proxy.holder_id, N_("Held by")),
+            kept_column(Proxy.holder_name),
+            kept_column(Proxy.instructions),
+            kept_column(Proxy.withdrawal_reason),
+        ),
+        whose=(Proxy.giver_id, Proxy.holder_id),
+    ),
+    _meeting_spec(ProxyAssignment, N_("Pouvoirs handed on"), _MEETING, whose=(ProxyAssignment.holder_id,)),
+    _meeting_spec(
+        LiveMeeting,
+        N_("Meetings"),
+        beside=(LiveMeeting.chair_id, LiveMeeting.president_id),
+    ),
+    _meeting_spec(OfficerHandover, N_("Meetings"), beside=(OfficerHandover.chair_id,)),
+    _meeting_spec(
+        NamedVote,
+        N_("Votes by name"),
+        (
+            *_MEETING,
+            kept_column(Resolution.title, N_("Resolution")),
+            kept_column(NamedVote.choice, N_("Vote")),
+        ),
+        whose=(NamedVote.party_id,),
+    ),
+    _meeting_spec(BallotMark, "", whose=(BallotMark.party_id,)),
+    _meeting_spec(
+        Recusal,
+        N_("Votes left to others"),
+        (
+            *_MEETING,
+            kept_column(Resolution.title, N_("Resolution")),
+            erased_column(Recusal.reason, N_("Reason")),
+        ),
+        whose=(Recusal.party_id,),
+    ),
+    _meeting_spec(
+        Candidate,
+        N_("Candidacies"),
+        (
+            *_MEETING,
+            kept_column(Election.title, N_("Election")),
+            pseudonym_column(Candidate.name),
+            kept_column(Candidate.organisation, N_("Organisation")),
+            kept_column(Candidate.list_name),
+            erased_column(Candidate.born_on),
+            erased_column(Candidate.statement, N_("Text")),
+        ),
+        whose=(Candidate.person_id,),
+        known_by=(Candidate.name,),
+        beside=(Candidate.organisation_id,),
+    ),
+    _meeting_spec(CandidateVotes, ""),
+    PersonalDataSpec(
+        MeetingDecision,
+        N_("Decisions"),
+        (
+            kept_column(MeetingDecision.reference, N_("Reference")),
+            kept_column(MeetingDecision.text, N_("Text")),
+            kept_column(MeetingDecision.state, N_("State")),
+            pseudonym_column(MeetingDecision.responsible),
+            kept_column(MeetingDecision.outcome),
+        ),
+        whose=(MeetingDecision.person_id,),
+    ),
+)

@@ -1,0 +1,165 @@
+"""Declare the personal data of records, memberships and contacts."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_
+from secretariat.db.personal_data import (
+    PersonalColumnSpec,
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
+from secretariat.features.members.models import (
+    Category,
+    College,
+    CompetenceDomain,
+    Consent,
+    Contact,
+    ContactRole,
+    CustomField,
+    Headcount,
+    ImportMapping,
+    Membership,
+    MembershipState,
+    NonDuplicatePair,
+    Party,
+    PartyAddress,
+    PartyDomain,
+    PartyMerge,
+    PartyName,
+    SavedList,
+)
+from secretariat.features.members.rules.field_definitions_and_defaults import (
+    ADDRESS_FACTS,
+    CONTACT_DETAIL,
+    PARTY_FACTS,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
+
+_STATISTICAL_COLUMNS = (Party.legal_form, Party.ape, Party.ape_version, Party.country, Party.departement, Party.channel)
+"""Party columns kept for statistics; every other one, including future ones, is erased."""
+
+
+def _build_party_column_spec(name: str) -> PersonalColumnSpec:
+    attribute = getattr(Party, name)
+    if any(attribute is column for column in _STATISTICAL_COLUMNS):
+        return kept_column(attribute)
+    if attribute is Party.name or attribute is Party.last_name:
+        return pseudonym_column(attribute, is_identifier=attribute is Party.name)
+    return erased_column(
+        attribute, is_identifier=name in list_fields_tagged(CONTACT_DETAIL, REGISTRY_ID) or attribute is Party.iban
+    )
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Party,
+        N_("Records"),
+        (
+            *map(_build_party_column_spec, PARTY_FACTS),
+            pseudonym_column(Party.sort_key),
+            erased_column(Party.folded_name),
+        ),
+        beside=(Party.parent_id,),
+    ),
+    PersonalDataSpec(
+        PartyName,
+        N_("Former names"),
+        (
+            pseudonym_column(PartyName.name, N_("Name"), is_identifier=True),
+            kept_column(PartyName.until, N_("Until")),
+        ),
+        whose=(PartyName.party_id,),
+        delete_on_erasure=True,
+    ),
+    PersonalDataSpec(
+        PartyAddress,
+        N_("Other addresses"),
+        tuple(erased_column(getattr(PartyAddress, name), N_("Address")) for name in ADDRESS_FACTS),
+        whose=(PartyAddress.party_id,),
+        delete_on_erasure=True,
+    ),
+    PersonalDataSpec(
+        Membership,
+        N_("Memberships"),
+        (
+            kept_column(Membership.number, N_("Number")),
+            kept_column(Membership.category_id, N_("Category")),
+            kept_column(Membership.joined_on, N_("Since")),
+            kept_column(Membership.left_on, N_("Until")),
+            kept_column(Membership.college_id, N_("College")),
+            kept_column(Membership.admitted_by, N_("Admitted by")),
+        ),
+        whose=(Membership.party_id,),
+    ),
+    PersonalDataSpec(
+        MembershipState,
+        N_("Course of the membership"),
+        (
+            kept_column(MembershipState.since, N_("Since")),
+            kept_column(MembershipState.state, N_("State")),
+            kept_column(MembershipState.decided_by, N_("Decided by")),
+            erased_column(MembershipState.reason, N_("Reason")),
+        ),
+        whose=(MembershipState.membership_id,),
+    ),
+    PersonalDataSpec(
+        Headcount,
+        N_("Headcounts"),
+        (
+            kept_column(Headcount.counted_on, N_("Day")),
+            kept_column(Headcount.count, N_("Headcount")),
+        ),
+        whose=(Headcount.party_id,),
+    ),
+    PersonalDataSpec(
+        PartyDomain,
+        N_("Domains"),
+        (kept_column(PartyDomain.domain_id, N_("Domain")),),
+        whose=(PartyDomain.party_id,),
+    ),
+    PersonalDataSpec(
+        Contact,
+        N_("Contacts"),
+        (
+            kept_column(Contact.organisation_id, N_("Organisation")),
+            kept_column(Contact.person_id, N_("Person")),
+            erased_column(Contact.function, N_("Function")),
+            erased_column(Contact.email, N_("E-mail"), is_identifier=True),
+            erased_column(Contact.phone, N_("Phone"), is_identifier=True),
+            kept_column(Contact.since, N_("Since")),
+            kept_column(Contact.until, N_("Until")),
+        ),
+        whose=(Contact.person_id,),
+        beside=(Contact.organisation_id,),
+    ),
+    PersonalDataSpec(
+        ContactRole,
+        N_("Roles"),
+        (
+            kept_column(Contact.organisation_id, N_("Organisation")),
+            kept_column(ContactRole.role, N_("Role")),
+            kept_column(ContactRole.since, N_("Since")),
+            kept_column(ContactRole.until, N_("Until")),
+        ),
+        whose=(ContactRole.contact_id,),
+    ),
+    PersonalDataSpec(
+        Consent,
+        N_("Consents"),
+        (
+            kept_column(Consent.purpose, N_("Purpose")),
+            kept_column(Consent.given_on, N_("Given on")),
+            kept_column(Consent.withdrawn_on, N_("Withdrawn on")),
+            erased_column(Consent.wording, N_("In these words")),
+        ),
+        whose=(Consent.party_id,),
+        delete_on_erasure=True,
+    ),
+    PersonalDataSpec(PartyMerge, "", beside=(PartyMerge.kept_id, PartyMerge.absorbed_id)),
+    PersonalDataSpec(NonDuplicatePair, "", beside=(NonDuplicatePair.one_id, NonDuplicatePair.other_id)),
+    *ownerless_tables(N_("Settings"), Category, College, CustomField, CompetenceDomain, ImportMapping, SavedList),
+)

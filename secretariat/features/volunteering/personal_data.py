@@ -1,0 +1,33 @@
+"""Declare the personal data of volunteer hours."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_, ngettext
+from secretariat.db.personal_data import (
+    PersonalDataSpec,
+    kept_column,
+)
+from secretariat.features.volunteering.models import HourRate, VolunteerHours
+from secretariat.hookspecs.people import RowCounter
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        VolunteerHours,
+        N_("Hours given"),
+        (
+            kept_column(VolunteerHours.given_on, N_("Day")),
+            kept_column(VolunteerHours.minutes, N_("Length in minutes")),
+            kept_column(VolunteerHours.task, N_("Task")),
+        ),
+        whose=(VolunteerHours.person_id,),
+        beside=(VolunteerHours.organisation_id,),
+        active_on=VolunteerHours.given_on,
+    ),
+    PersonalDataSpec(HourRate, N_("Settings")),
+)
+
+HOURS_COUNTER = RowCounter(
+    VolunteerHours,
+    "clock",
+    lambda count: ngettext("{count} line of hours given", "{count} lines of hours given", count),
+)
