@@ -1,4 +1,4 @@
-"""Declare the hooks through which features fill the main window: pages, dialogs, settings, menus and help.
+"""Declare the hooks through which features fill the main window: pages, dialogs, settings and menus.
 
 Labels are untranslated. ``load`` functions import a screen and return its class, so that nothing loads before it is
 needed.

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application.backup_manager import BackupStatus
 from secretariat.features.dashboard.ui.page import HomePage
-from secretariat.ui.shell.backup_status_text import format_backup_status, format_last_backup
+from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.backups import BackupsSection
 from tests.helpers.ui.simulated_user import SimulatedUser

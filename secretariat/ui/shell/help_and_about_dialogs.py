@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import platform
+import re
+from collections.abc import Collection
 from importlib import metadata
-from typing import Any
 
 from PySide6.QtCore import QSize, QUrl, Signal, qVersion
 from PySide6.QtGui import QGuiApplication, QTextBlock, QTextBlockFormat, QTextCharFormat, QTextCursor
@@ -25,22 +26,23 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 PAGES = (
     ("welcome", N_("First steps"), "compass"),
     ("home", N_("Home"), "home"),
-    ("report", N_("Year’s report"), "table"),
     ("members", N_("Members"), "people"),
     ("import", N_("Taking over a file"), "upload"),
-    ("pledges", N_("Pledges"), "sign"),
     ("dues", N_("Dues"), "euro"),
     ("events", N_("Events"), "calendar"),
-    ("meetings", N_("Meetings and minutes"), "meeting"),
+    ("meetings", N_("Meetings"), "meeting"),
     ("sitting", N_("Holding a sitting"), "vote"),
     ("register", N_("Minutes and decisions"), "sign"),
-    ("projects", N_("Labelled projects"), "tag"),
-    ("writing", N_("Write"), "edit"),
+    ("report", N_("Activity report"), "table"),
     ("mail", N_("Mail"), "mail"),
+    ("writing", N_("Write"), "edit"),
+    ("projects", N_("Projects"), "tag"),
+    ("pledges", N_("Charters"), "sign"),
     ("settings", N_("Settings and statutes"), "settings"),
     ("backups", N_("Backups"), "download"),
     ("keys", N_("Keys"), "key"),
 )
+_FEATURE_PASSAGE = re.compile(r"<!-- (\w+) -->\n?(.*?)<!-- /\1 -->", re.DOTALL)
 _SIZE = QSize(940, 620)
 _NAV_WIDTH = 220
 
@@ -48,15 +50,17 @@ _NAV_WIDTH = 220
 class HelpDialog(ModalDialog):
     """Show the list of help pages on the left and the selected page on the right."""
 
-    def __init__(self, window: Any, screen: str) -> None:
+    def __init__(self, window: QWidget, features: Collection[str], screen: str) -> None:
         super().__init__(window, _("Help"), size=_SIZE)
-        self.reader = HelpReader()
+        self.reader = HelpReader(features)
         self.reader.setAccessibleName(_("Help"))
         self.reader.page_requested.connect(self.select_page)
         nav = Panel("surface", margins=(16, 8, 12, 16), spacing=2)
         self._group = QButtonGroup(self)
         self._buttons: dict[str, QPushButton] = {}
         for key, title, icon in PAGES:
+            if not read_help_page(key, features):
+                continue
             nav_button = QPushButton(_(title).replace("&", "&&"))
             nav_button.setProperty("kind", "nav")
             nav_button.setCheckable(True)
@@ -89,8 +93,9 @@ class HelpReader(QTextBrowser):
 
     page_requested = Signal(str)
 
-    def __init__(self) -> None:
+    def __init__(self, features: Collection[str]) -> None:
         super().__init__()
+        self._features = features
         self.setProperty("plain", True)
         self.setOpenLinks(False)
         self.anchorClicked.connect(self._on_link_clicked)
@@ -120,7 +125,7 @@ class HelpReader(QTextBrowser):
         document = self.document()
         document.setDocumentMargin(24)
         document.setDefaultFont(current_theme.font("body"))
-        self.setMarkdown(read_help_page(self._page))
+        self.setMarkdown(read_help_page(self._page, self._features))
         cursor = QTextCursor(document)
         block = document.begin()
         while block.isValid():
@@ -149,18 +154,27 @@ class HelpReader(QTextBrowser):
         self.page_requested.emit(url.toString().removesuffix(".md"))
 
 
-def read_help_page(page: str, language_code: str = "") -> str:
-    """Return a help page's Markdown, falling back to English, or "" if there is no such page."""
+def read_help_page(page: str, features: Collection[str], language_code: str = "") -> str:
+    """Return a help page's Markdown, falling back to English, or "" if there is no such page.
+
+    A passage between ``<!-- bank -->`` and ``<!-- /bank -->`` is left out unless ``features`` has that name.
+    """
     for candidate in (language_code or get_language(), "en"):
         file = resource_path("help", candidate, f"{page}.md")
         if file.is_file():
-            return file.read_text(encoding="utf-8")
+            return _filter_passages(file.read_text(encoding="utf-8"), features).strip()
     return ""
+
+
+def _filter_passages(text: str, features: Collection[str]) -> str:
+    return _FEATURE_PASSAGE.sub(
+        lambda match: _filter_passages(match[2], features) if match[1] in features else "", text
+    )
 
 
 def open_help(window: QWidget, context: UiContext, page: PageSpec | None) -> HelpDialog:
     """Open the help at the passage about a page, or at the first steps."""
-    dialog = HelpDialog(window, (page.tab or "") if page else "welcome")
+    dialog = HelpDialog(window, context.features, (page.tab or "") if page else "welcome")
     dialog.open()
     if page is not None:
         dialog.select_page(page.help or page.key)
@@ -168,7 +182,7 @@ def open_help(window: QWidget, context: UiContext, page: PageSpec | None) -> Hel
     return dialog
 
 
-def open_about(window: Any, context: UiContext) -> AboutDialog:
+def open_about(window: QWidget, context: UiContext) -> AboutDialog:
     """Open the About dialog, with the version and the licences."""
     dialog = AboutDialog(window, context)
     dialog.open()
@@ -197,7 +211,7 @@ _QT_NOTICE = N_(
 class AboutDialog(ModalDialog):
     """Show the version and licences, which can be copied for a support request."""
 
-    def __init__(self, window: Any, context: UiContext) -> None:
+    def __init__(self, window: QWidget, context: UiContext) -> None:
         super().__init__(window, _("About Secrétariat"), size=QSize(700, 560))
         self._details = format_support_details()
         heading = column(

@@ -40,10 +40,10 @@ from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
 from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
 from secretariat.ui.actions import act
+from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.shell.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, set_layout_spacing, wrap_layout
 from secretariat.ui.widgets.layout_containers import PageHeader, ScrollColumn
 

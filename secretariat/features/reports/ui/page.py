@@ -63,6 +63,7 @@ class ReportPage(Page):
         ):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
         head.compared.activated.connect(self._on_compared_year_chosen)
+        self.show_year(None)
         self.cards.opened.connect(self.open_drill_down)
         self.cards.reached.connect(lambda key: self.open_drill_down(key) if self.key else None)
 

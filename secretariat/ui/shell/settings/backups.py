@@ -11,10 +11,10 @@ from secretariat.core import locale_formatting, unsafe_locations
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
+from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.kit.settings_section import SettingsSection
-from secretariat.ui.shell.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.shell.unsafe_database_location_banner import SUFFIX
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.layout_containers import EmptyState

@@ -23,8 +23,8 @@ from secretariat.ui.shell.settings.user_name_language_and_theme import Workstati
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row, set_layout_spacing
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
-_SIZE = QSize(1200, 664)
-_NAV_WIDTH = 216
+_SIZE = QSize(1200, 690)
+_NAV_WIDTH = 228
 
 
 def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
@@ -61,13 +61,13 @@ class SettingsDialog(ModalDialog):
         self._sections: dict[str, SettingsSection] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
-        self.nav = Panel("surface", margins=(16, 8, 12, 8), spacing=2)
+        self.nav = Panel("surface", margins=(12, 4, 8, 4), spacing=0)
         for heading, specs in groupby(self._specs, key=lambda spec: spec.heading):
             if heading:
-                self.nav.add(row(label(_(heading), "caption"), margins=(10, 8, 0, 2)))
+                self.nav.add(row(label(_(heading), "caption"), margins=(10, 6, 0, 2)))
             self.nav.add(*map(self._build_nav_button, specs))
         nav = ScrollColumn(self.nav)
-        nav.setFixedWidth(_NAV_WIDTH)
+        nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
         self.nav.add(None)
         self.stack = QStackedWidget()
         set_layout_spacing(self.body, spacing=0)

@@ -12,6 +12,7 @@ from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
+from secretariat.core.registry import get_features
 from secretariat.core.routes import (
     ApplicantsRoute,
     BackupsRoute,
@@ -253,7 +254,7 @@ def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tupl
 @pytest.mark.parametrize("code", ["fr", "en"])
 @pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
 def test_every_screen_has_its_page_of_help_in_both_languages(page: str, code: str) -> None:
-    text = read_help_page(page, code)
+    text = read_help_page(page, get_features(), code)
     assert text.startswith("# ")
     assert len(text) > 200
     linked = [part.split(")")[0] for part in text.split("](")[1:]]
@@ -262,16 +263,16 @@ def test_every_screen_has_its_page_of_help_in_both_languages(page: str, code: st
 
 @pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
 def test_french_help_has_french_spaces(page: str) -> None:
-    text = read_help_page(page, "fr")
+    text = read_help_page(page, get_features(), "fr")
     wrong = [text[max(0, at - 20) : at + 2] for at, sign in enumerate(text) if sign in ";!?»" and text[at - 1] == " "]
     wrong += [text[at - 20 : at + 2] for at in range(1, len(text) - 1) if text[at - 1 : at + 2] == " : "]
     assert wrong == []
 
 
 def test_no_page_is_without_its_help() -> None:
-    assert {spec.help or spec.tab or spec.key for spec in hookspecs.PAGES.all()} <= {
-        key for key, _title, _icon in PAGES
-    }
+    assert all(
+        {spec.help, spec.key, spec.tab} & {key for key, _title, _icon in PAGES} for spec in hookspecs.PAGES.all()
+    )
 
 
 def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
