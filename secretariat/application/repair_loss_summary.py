@@ -2,36 +2,11 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date_and_time, format_list, format_number
+from secretariat.db.model_base import Record
 from secretariat.db.repair import RepairResult
-from secretariat.features.committees.models import Mandate
-from secretariat.features.dues.models import DepositSlip, Due, Invoice, Payment
-from secretariat.features.events.models import Event, Registration
-from secretariat.features.mail.models import Message
-from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.voting.models import Election, Resolution
-from secretariat.features.members.models import Membership
-
-_MODEL_LABELS = {
-    Membership: N_("Members"),
-    Due: N_("Dues"),
-    Payment: N_("Payments"),
-    Event: N_("Events"),
-    Registration: N_("Registrations"),
-    Meeting: N_("Meetings"),
-    Proxy: N_("Proxies"),
-    Resolution: N_("Resolutions"),
-    MeetingMinutes: N_("Minutes"),
-    MeetingDecision: N_("Decisions"),
-    Election: N_("Elections"),
-    Mandate: N_("Mandates"),
-    Message: N_("Mail"),
-    Invoice: N_("Invoices"),
-    DepositSlip: N_("Slips"),
-}
+from secretariat.hookspecs.database import MODELS
 
 
 def format_repair_losses(repaired: RepairResult) -> str:
@@ -44,8 +19,11 @@ def format_repair_losses(repaired: RepairResult) -> str:
         )
     if not lost:
         return ""
+    for import_models in MODELS.all():
+        import_models()
+    kinds = sorted(Record.__subclasses__(), key=lambda kind: (-lost.get(kind.__tablename__, 0), kind.__tablename__))
     counts = {
-        _(label): lost[model.__tablename__] for model, label in _MODEL_LABELS.items() if model.__tablename__ in lost
+        _(kind.__label__): lost[kind.__tablename__] for kind in kinds if kind.__label__ and kind.__tablename__ in lost
     }
     labels = format_list([f"{label} ({format_number(count)})" if count else label for label, count in counts.items()])
     if all(lost.values()):

@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from functools import lru_cache
 
-from secretariat.core.i18n import N_, _, get_language
+from secretariat.core.i18n import N_, _, get_language, ngettext
 from secretariat.core.money import Currency, get_currency, round_half_up
 
 NO_BREAK = "\u00a0"
@@ -246,3 +246,10 @@ def format_duration(minutes: int) -> str:
 def format_month_number(month: int) -> str:
     """Return the name of a month from 1 to 12, such as « septembre »."""
     return format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]
+
+
+def format_hours(minutes: int) -> str:
+    """Format minutes for a sentence: « 46 heures » for whole hours, otherwise like « 2 h 30 »."""
+    if minutes % 60:
+        return format_duration(minutes)
+    return ngettext("{figure} hour", "{figure} hours", minutes // 60, figure=format_number(minutes // 60))

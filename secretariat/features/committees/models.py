@@ -38,6 +38,7 @@ class Mandate(Record):
     """Store a person's seat on a committee, with the organisation represented, function, title and dates."""
 
     __tablename__ = "mandate"
+    __label__ = N_("Mandates")
 
     body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
     person_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)

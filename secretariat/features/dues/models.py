@@ -90,6 +90,7 @@ class Due(Record):
     """
 
     __tablename__ = "due"
+    __label__ = N_("Dues")
     __extra__ = (UniqueConstraint("reference"),)
 
     campaign_id: Mapped[int] = mapped_column(ForeignKey("campaign.id"), index=True)
@@ -146,6 +147,7 @@ class Invoice(Record):
     """
 
     __tablename__ = "invoice"
+    __label__ = N_("Invoices")
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
 
     number: Mapped[str]
@@ -170,6 +172,7 @@ class DepositSlip(Record):
     """
 
     __tablename__ = "slip"
+    __label__ = N_("Slips")
     __extra__ = (UniqueConstraint("number"),)
 
     number: Mapped[str]
@@ -189,6 +192,7 @@ class Payment(Record):
     """
 
     __tablename__ = "payment"
+    __label__ = N_("Payments")
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
 
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)

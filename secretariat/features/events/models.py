@@ -51,6 +51,7 @@ class Event(Record):
     """Store an event organised by the association."""
 
     __tablename__ = "event"
+    __label__ = N_("Events")
     __extra__ = (UniqueConstraint("uid"),)
 
     uid: Mapped[str]
@@ -86,6 +87,7 @@ class Registration(Record):
     """
 
     __tablename__ = "registration"
+    __label__ = N_("Registrations")
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
     person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_
 from secretariat.core.routes import GrantsRoute
 from secretariat.features.grants import FEATURE
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -31,6 +32,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.grants import models
 
     return [models]
+
+
+@REPORT_FIGURES.implement(FEATURE)
+def _describe_report_figures() -> ReportContribution:
+    from secretariat.features.grants.report_figures import REPORT_CONTRIBUTION
+
+    return REPORT_CONTRIBUTION
 
 
 @PERSONAL_DATA.implement(FEATURE)

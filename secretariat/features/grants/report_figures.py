@@ -1,12 +1,19 @@
-"""Load the figures of the annual report that funders ask for."""
+"""Count grants for the activity report, and quote the figures of that report to funders."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import GrantsRoute
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.grants.models import Expense, Grant
+from secretariat.features.grants.queries import load_received_instalments
+from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_held_events,
     load_membership_periods,
@@ -15,6 +22,15 @@ from secretariat.features.reports.queries.attendance_and_membership_sql import (
     members_on,
 )
 from secretariat.features.reports.queries.draft_and_frozen_reports import to_association_date
+from secretariat.features.reports.queries.figure_builders import (
+    CountedFigure,
+    ReportContext,
+    build_sum_figure,
+    group_by_key,
+    to_hundredths,
+)
+from secretariat.features.reports.queries.financial_figures import count_dues
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.service.api import load_frozen_headlines
 
 
@@ -39,3 +55,68 @@ def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple
         "participations": len(attendances),
     }
     return frozen is not None, counts | (frozen or {})
+
+
+def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the grants received in a period: total, share relative to dues, and by funder."""
+    received = [receipt for receipt in load_received_instalments(context.session, *span) if receipt.aid.is_counted]
+    lines = {
+        receipt.id: FigureSourceLine(
+            f"{receipt.funder} · {receipt.title}",
+            "subsidy",
+            receipt.subsidy_id,
+            receipt.on,
+            to_hundredths(receipt.amount),
+        )
+        for receipt in received
+    }
+    grants = build_sum_figure("subsidies", lines.values())
+    yield grants
+    if received:
+        dues = next(figure for figure in count_dues(context, span) if figure.key == "collected")
+        if dues.value:  # with no dues in the file, the share would always be 100 %
+            yield grants._replace(key="funding", whole=grants.value + dues.value)
+    funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
+    for funder_id, receipts in group_by_key(received, lambda receipt: funders[receipt.subsidy_id]).items():
+        yield build_sum_figure(
+            f"funder:{funder_id}", (lines[receipt.id] for receipt in receipts), name=receipts[0].funder
+        )
+
+
+def count_budget(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the total expenses, for a whole year only, since expenses have a year but no date."""
+    if span == AccountingPeriod.from_months(span.first_on, 12):
+        query = select(Expense.label, Expense.paid).where(Expense.year == span.first_on.year).order_by(Expense.id)
+        if lines := [
+            FigureSourceLine(label, amount=to_hundredths(paid))
+            for label, paid in context.session.execute(query)
+            if paid
+        ]:
+            yield build_sum_figure("budget", lines)
+
+
+_RECEIVED = N_("Subsidies received: the instalments that came in the period, whatever year they were granted for.")
+REPORT_CONTRIBUTION = ReportContribution(
+    indicators={
+        "subsidies": Indicator(ReportCard.MONEY, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
+        "funding": Indicator(
+            ReportCard.MONEY,
+            N_("Share of the subsidies"),
+            N_("Subsidies received, out of subsidies and dues together; other income is in the accounts, not here."),
+            FigureUnit.RATE,
+            FigureUnit.MONEY,
+        ),
+        "budget": Indicator(
+            ReportCard.MONEY,
+            N_("Budget: expenses noted"),
+            N_(
+                "The expenses of a whole year that were noted for subsidies, each once; "
+                "other charges are in the accounts."
+            ),
+            FigureUnit.MONEY,
+        ),
+        "funder": Indicator(ReportCard.FUNDERS, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
+    },
+    sources=(count_grants, count_budget),
+    links={"subsidy": (N_("See the subsidy"), GrantsRoute)},
+)

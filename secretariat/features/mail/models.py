@@ -52,6 +52,7 @@ class Message(Record):
     """
 
     __tablename__ = "message"
+    __label__ = N_("Mail")
 
     mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)

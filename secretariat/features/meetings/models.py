@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
 from secretariat.features.association.rules import MeetingKind
@@ -25,6 +26,7 @@ class Meeting(Record):
     """Store a meeting with its local date and time. Convening it stores a snapshot of the statutes."""
 
     __tablename__ = "meeting"
+    __label__ = N_("Meetings")
     __extra__ = (UniqueConstraint("reference"),)
 
     reference: Mapped[str]
@@ -149,6 +151,7 @@ class MeetingMinutes(Record):
     """Store the minutes as Markdown. Until they are signed, facts appear as placeholders."""
 
     __tablename__ = "minutes"
+    __label__ = N_("Minutes")
     __extra__ = (UniqueConstraint("meeting_id"),)
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))

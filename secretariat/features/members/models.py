@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import Record
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
@@ -153,6 +154,7 @@ class Membership(Record):
     """Store one period of a party's membership in a category. A returning member gets a new period."""
 
     __tablename__ = "membership"
+    __label__ = N_("Members")
     __extra__ = (Index("ix_membership_number", "number"),)
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=STAYS_ON_MERGE)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import N_
 from secretariat.core.routes import PressRoute
 from secretariat.features.press import FEATURE
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
@@ -30,6 +31,13 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.press import models
 
     return [models]
+
+
+@REPORT_FIGURES.implement(FEATURE)
+def _describe_report_figures() -> ReportContribution:
+    from secretariat.features.press.report_figures import REPORT_CONTRIBUTION
+
+    return REPORT_CONTRIBUTION
 
 
 @EXTERNAL_PEOPLE.implement(FEATURE, order=10)

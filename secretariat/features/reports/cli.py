@@ -85,7 +85,7 @@ def _apply_version_option(context: CommandContext, arguments: Any, year: int) ->
 
 def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
     from secretariat.features.reports.rules import ReportCard
-    from secretariat.features.reports.rules.indicators import INDICATORS
+    from secretariat.features.reports.rules.indicators import get_all_indicators
     from secretariat.features.reports.text import convert_figure_value, format_figure_label
     from secretariat.features.reports.workbook_export import get_unit_symbol
 
@@ -101,8 +101,8 @@ def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
             "aside": None,
             "definition": _(indicator.definition),
         }
-        for key, indicator in INDICATORS.items()
-        if indicator.card is ReportCard.HEAD
+        for key, indicator in get_all_indicators().items()
+        if indicator.card is ReportCard.HEAD and key in detail.counted_keys
     }
     figures |= {
         figure.key: {

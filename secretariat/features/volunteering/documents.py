@@ -10,6 +10,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_duration,
+    format_hours,
     format_money,
     format_month_year,
     format_number,
@@ -21,7 +22,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
 from secretariat.features.volunteering.rules import minutes_to_workdays, sum_volunteer_hours
-from secretariat.features.volunteering.text import format_hours, format_hours_purpose, format_rate_warning
+from secretariat.features.volunteering.text import format_hours_purpose, format_rate_warning
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn

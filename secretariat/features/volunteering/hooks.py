@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
 from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -19,6 +21,7 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.rows import PeriodAccounts
+    from secretariat.features.reports.rules import TimeGiven
 
 
 @MODELS.implement(FEATURE)
@@ -26,6 +29,20 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.volunteering import models
 
     return [models]
+
+
+@TIME_GIVEN.implement(FEATURE)
+def _list_time_given(session: Session, first_on: date, last_on: date) -> Iterable[TimeGiven]:
+    from secretariat.features.volunteering.report_figures import iter_time_given
+
+    return iter_time_given(session, first_on, last_on)
+
+
+@REPORT_FIGURES.implement(FEATURE)
+def _describe_report_figures() -> ReportContribution:
+    from secretariat.features.volunteering.report_figures import REPORT_CONTRIBUTION
+
+    return REPORT_CONTRIBUTION
 
 
 @MERGE_COUNTERS.implement(FEATURE)

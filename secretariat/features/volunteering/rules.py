@@ -9,8 +9,9 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any, NamedTuple
 
 from secretariat.core.money import Currency, round_half_up
+from secretariat.features.reports.rules import FULL_TIME_HOURS
 
-FULL_TIME_HOURS, DAY_HOURS, STEP_MINUTES = 1607, 7, 15
+DAY_HOURS, STEP_MINUTES = 7, 15
 
 
 class VolunteerRate(NamedTuple):

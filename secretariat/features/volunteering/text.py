@@ -13,13 +13,6 @@ from secretariat.features.volunteering.rules import (
 )
 
 
-def format_hours(minutes: int) -> str:
-    """Format minutes for a sentence: « 46 heures » for whole hours, otherwise like « 2 h 30 »."""
-    if minutes % 60:
-        return format_duration(minutes)
-    return ngettext("{figure} hour", "{figure} hours", minutes // 60, figure=format_number(minutes // 60))
-
-
 def format_hours_purpose(entry: HoursRow) -> str:
     """Join an entry's committee, event and task, omitting the committee if the event's title starts with it."""
     body = "" if entry.event.startswith(entry.body) else entry.body

@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
 from secretariat.features.meetings.decisions.rules import DecisionHorizon, DecisionState
@@ -15,6 +16,7 @@ class MeetingDecision(Record):
     """Store an action item decided by a meeting. Its reference is never reused (CA-7)."""
 
     __tablename__ = "decision"
+    __label__ = N_("Decisions")
     __extra__ = (UniqueConstraint("reference"),)
 
     reference: Mapped[str]

@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import Json, UtcDateTime
 from secretariat.db.model_base import Record
 
@@ -17,6 +18,7 @@ class Proxy(Record):
     """
 
     __tablename__ = "proxy"
+    __label__ = N_("Proxies")
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     giver_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)

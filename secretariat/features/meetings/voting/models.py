@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
@@ -31,6 +32,7 @@ class Resolution(Record):
     """
 
     __tablename__ = "resolution"
+    __label__ = N_("Resolutions")
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     agenda_item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None, index=True)
@@ -110,6 +112,7 @@ class Election(Record):
     """Store an election that fills seats of a committee at a meeting (AG-27)."""
 
     __tablename__ = "election"
+    __label__ = N_("Elections")
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     agenda_item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None, index=True)

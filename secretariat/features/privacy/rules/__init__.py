@@ -25,7 +25,7 @@ class RetentionCategory(TextChoices):
     CONTACT = "contact", N_("Former contact")
     PROSPECT = "prospect", N_("Prospect")
     GUEST = "guest", N_("Guest of an event")
-    OUTSIDER = "outsider", N_("Journalist, partner or signatory")
+    OUTSIDER = "outsider", N_("Outside contact")
     DELETED = "deleted", N_("Deleted record")
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_, _
 from secretariat.features.privacy.commands import SaveRetentionYears
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS, RetentionCategory
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.widgets.basic_controls import label
@@ -31,7 +32,13 @@ class RetentionPeriodsSection(FormSection):
             ),
         )
         self._years: Mapping[RetentionCategory, int] = {}
-        for category, years in DEFAULT_RETENTION_YEARS.items():
+        self._categories = [
+            category
+            for category in DEFAULT_RETENTION_YEARS
+            if category is not RetentionCategory.OUTSIDER or EXTERNAL_PEOPLE.enabled(context.features)
+        ]
+        for category in self._categories:
+            years = DEFAULT_RETENTION_YEARS[category]
             self.form.add(
                 category.value,
                 _(category.label),
@@ -55,7 +62,7 @@ class RetentionPeriodsSection(FormSection):
 
     def _show_years(self, years: Mapping[RetentionCategory, int]) -> None:
         self._years = years
-        self.fill({str(category): n for category, n in years.items()})
+        self.fill({str(category): years[category] for category in self._categories})
 
     def build_command(self, values: dict[str, Any]) -> SaveRetentionYears:
         """Build the command that saves each category's retention period in years."""

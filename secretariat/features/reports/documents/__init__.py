@@ -30,14 +30,6 @@ _CHAPTERS = (
     (N_("The bodies and the network"), (ReportCard.BODIES, ReportCard.MEETINGS, ReportCard.NETWORK)),
     (N_("The money"), (ReportCard.MONEY, ReportCard.DUES, ReportCard.FUNDERS)),
 )
-_TILES = {
-    "members": N_("Members"),
-    "jobs": N_("jobs"),
-    "events": N_("events"),
-    "participations": N_("participations"),
-    "came": N_("members who came"),
-    "hours": N_("given without pay"),
-}
 _MAX_BARS = {ReportCard.FIRMS: 5, ReportCard.DOMAINS: 10}
 _PORTRAIT_MAX_BARS = {ReportCard.PLACES: 5, ReportCard.DOMAINS: 5, ReportCard.KINDS: 5}
 
@@ -139,7 +131,7 @@ def _build_tiles(report: AnnualReport) -> tuple[KeyFigureTile, ...]:
     return tuple(
         KeyFigureTile(
             reports_text.format_headline_value(report, figure),
-            _(_TILES[figure.key]).lower(),
+            _(figure.indicator.caption or figure.indicator.label).lower(),
             reports_text.format_compared_value_with_year(report, figure),
         )
         for figure in _select_headline_figures(report)

@@ -2,37 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterable
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.queries import financial_figures, non_event_activity_figures
 from secretariat.features.reports.queries.event_figures import count_events
-from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext
+from secretariat.features.reports.queries.figure_builders import CountedFigure, FigureSource, ReportContext
 from secretariat.features.reports.queries.governance_figures import count_committees
 from secretariat.features.reports.queries.member_figures import count_members, count_members_by_year
-from secretariat.features.reports.rows import FigureSourceLine, IndicatorFigure
-from secretariat.features.reports.rules import FIXED_ORDER_CARDS, ReportCard
-from secretariat.features.reports.rules.indicators import get_indicator, get_indicator_rank
-
-FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigure]]
+from secretariat.features.reports.rows import IndicatorFigure
+from secretariat.features.reports.rules import FIXED_ORDER_CARDS, FigureSourceLine, ReportCard
+from secretariat.features.reports.rules.indicators import get_all_indicators, get_indicator, get_indicator_key
 
 SOURCES: tuple[FigureSource, ...] = (
     count_members,
     count_events,
-    non_event_activity_figures.count_hours,
-    non_event_activity_figures.count_newsletters,
     non_event_activity_figures.count_actions,
-    non_event_activity_figures.count_projects,
-    non_event_activity_figures.count_signatories,
-    non_event_activity_figures.count_press,
     count_committees,
     financial_figures.count_dues,
-    financial_figures.count_grants,
-    financial_figures.count_budget,
     non_event_activity_figures.count_assisted_organisations,
 )
-"""Figure generators. If one finds nothing in a year, that year counts as unrecorded and is not compared with."""
 
 _CARDS_SHOWING_DISCONTINUED = frozenset(
     {
@@ -53,7 +44,8 @@ def compute_report_figures(
     """Return the report's figures in card order, and the source lines of each by figure key."""
     figures: list[IndicatorFigure] = []
     lines: dict[str, tuple[FigureSourceLine, ...]] = {}
-    for source in (*SOURCES, count_members_by_year):
+    contributed = (source for build in REPORT_FIGURES.enabled(context.features) for source in build().sources)
+    for source in (*SOURCES, *contributed, count_members_by_year):
         current = {figure.key: figure for figure in source(context, span)}
         before = {} if source is count_members_by_year else {figure.key: figure for figure in source(context, compared)}
         if not any(figure.lines for figure in before.values()):
@@ -74,7 +66,7 @@ def compute_report_figures(
             for figure in current.values()
         )
         lines |= {key: figure.lines for key, figure in current.items()}
-    return tuple(sorted(figures, key=_get_sort_key)), lines
+    return _sort_figures(figures), lines
 
 
 def _keep_comparable(
@@ -106,7 +98,15 @@ def _add_comparison(current: CountedFigure, before: dict[str, CountedFigure]) ->
     )
 
 
-def _get_sort_key(figure: IndicatorFigure) -> tuple[int, int, str]:
-    if figure.indicator.card in FIXED_ORDER_CARDS:
-        return get_indicator_rank(figure.key), 0, ""
-    return get_indicator_rank(figure.key), -figure.value, normalize(figure.name)
+def _sort_figures(figures: Iterable[IndicatorFigure]) -> tuple[IndicatorFigure, ...]:
+    ranks = {key: rank for rank, key in enumerate(get_all_indicators())}
+
+    def get_sort_key(figure: IndicatorFigure) -> tuple[int, int, str]:
+        rank = ranks[get_indicator_key(figure.key)]
+        return (
+            (rank, 0, "")
+            if figure.indicator.card in FIXED_ORDER_CARDS
+            else (rank, -figure.value, normalize(figure.name))
+        )
+
+    return tuple(sorted(figures, key=get_sort_key))

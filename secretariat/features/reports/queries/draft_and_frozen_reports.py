@@ -13,7 +13,7 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
-from secretariat.features.association.queries import load_association, load_time_zone
+from secretariat.features.association.queries import load_association, load_enabled_features, load_time_zone
 from secretariat.features.association.rules import MeetingKind, Territory
 from secretariat.features.events.models import Event
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
@@ -28,15 +28,9 @@ from secretariat.features.reports.models import ReportFigure, ReportText, Report
 from secretariat.features.reports.queries.all_figures import compute_report_figures
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_publication_opt_outs, load_year_span
 from secretariat.features.reports.queries.figure_builders import ReportContext
-from secretariat.features.reports.rows import (
-    AnnualReport,
-    CardSentence,
-    FigureSourceLine,
-    IndicatorFigure,
-    ReportAssembly,
-    ReportDetail,
-)
-from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, ReportCard
+from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
+from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FigureSourceLine, ReportCard
+from secretariat.features.reports.rules.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.text import format_report_version_name, format_report_year
 from secretariat.features.reports.text.suggested_sentences import suggest_card_sentence
 
@@ -116,11 +110,14 @@ def compute_report(
 
 
 def load_frozen_report(session: Session, version: ReportVersion) -> AnnualReport:
-    """Load the stored figures and sentences of a frozen version, with people's current names."""
+    """Load the stored figures and sentences of a frozen version, with people's current names.
+
+    The figures of a feature that is no longer installed stay stored but are left out, since their unit is unknown.
+    """
     assert version.frozen_at and version.first_on and version.last_on and version.compared_year  # noqa: PT018
     query = select(*(getattr(ReportFigure, field.name) for field in fields(IndicatorFigure)))
     rows = session.execute(query.where(ReportFigure.report_id == version.id).order_by(ReportFigure.id))
-    figures = [IndicatorFigure(**row._mapping) for row in rows]
+    figures = [IndicatorFigure(**row._mapping) for row in rows if get_indicator_key(row.key) in get_all_indicators()]
     persons = {figure.key for figure in figures if figure.indicator.card is ReportCard.FIRMS and not figure.name}
     if persons:
         names = {f"firm:{id_}": name for id_, name in session.execute(select(Party.id, Party.name))}
@@ -167,14 +164,17 @@ def load_report_detail(
         {figure.key: (figure.value, figure.whole or 0) for figure in source.figures}
         for source in (displayed, recomputed)
     )
+    counted_keys = frozenset(list_indicators(load_enabled_features(session)))
     return ReportDetail(
         report=displayed,
         today=recomputed,
         lines=lines,
+        counted_keys=counted_keys,
         changed=tuple(
             key
             for key in displayed_values | current_values
-            if displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
+            if get_indicator_key(key) in counted_keys
+            and displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
         ),
         years=_list_selectable_years(session, year, today),
         versions=tuple(

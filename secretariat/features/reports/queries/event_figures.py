@@ -21,9 +21,8 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     sort_by_amount,
 )
-from secretariat.features.reports.rows import FigureSourceLine
 from secretariat.features.reports.rows.attendance_and_membership import EventParticipation, HeldEvent
-from secretariat.features.reports.rules import ATTENDANCE_BRACKETS, SourceLineKind, find_bracket_bound
+from secretariat.features.reports.rules import ATTENDANCE_BRACKETS, FigureSourceLine, SourceLineKind, find_bracket_bound
 from secretariat.features.reports.text import format_attendance_bracket, format_event_kind_plural
 
 

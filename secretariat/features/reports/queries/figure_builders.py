@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 from functools import cached_property
@@ -15,14 +15,13 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import departement_name
 from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
-from secretariat.features.association.queries import load_association
+from secretariat.features.association.queries import load_association, load_enabled_features
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rules import PartyKind, is_sole_trader
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_membership_periods, members_on
-from secretariat.features.reports.rows import FigureSourceLine
 from secretariat.features.reports.rows.attendance_and_membership import MembershipSpan
-from secretariat.features.reports.rules import SourceLineKind
+from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
 
 T = TypeVar("T")
 K = TypeVar("K")
@@ -76,6 +75,7 @@ class ReportContext:
     def __init__(self, session: Session, now: datetime, *, counts_managers: bool = False) -> None:
         self.session, self.now, self.counts_managers = session, now, counts_managers
         self.territory: Sequence[str] = load_association(session).departements
+        self.features = load_enabled_features(session)
         self.coverage = load_member_coverage(session, now)
 
     @cached_property
@@ -128,6 +128,10 @@ class ReportContext:
             return GUESTS
         code: str = self.parties[party_id].departement
         return UNKNOWN if not code else OUTSIDE if self.territory and code not in self.territory else code
+
+
+FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigure]]
+"""Figure generator. If it finds nothing in a year, that year counts as unrecorded and is not compared with."""
 
 
 def area_name(area: str) -> str:

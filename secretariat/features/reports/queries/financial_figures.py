@@ -1,4 +1,4 @@
-"""Sum the dues requested and collected, grants received and expenses (domain 10.1)."""
+"""Sum the dues requested and collected (domain 10.1)."""
 
 from __future__ import annotations
 
@@ -9,8 +9,6 @@ from sqlalchemy import select
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.grants.models import Expense, Grant
-from secretariat.features.grants.queries import load_received_instalments
 from secretariat.features.members.models import Category
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
@@ -19,7 +17,6 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     to_hundredths,
 )
-from secretariat.features.reports.rows import FigureSourceLine
 from secretariat.features.reports.rules import SourceLineKind
 
 
@@ -46,41 +43,3 @@ def count_dues(context: ReportContext, span: AccountingPeriod) -> Iterator[Count
     names = dict(context.session.execute(select(Category.id, Category.name)).all())
     for category, pairs in group_by_key(paid, lambda pair: pair[0]).items():
         yield build_sum_figure(f"due:{category}", (line for _category, line in pairs), name=names[category])
-
-
-def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the grants received in a period: total, share relative to dues, and by funder."""
-    received = [receipt for receipt in load_received_instalments(context.session, *span) if receipt.aid.is_counted]
-    lines = {
-        receipt.id: FigureSourceLine(
-            f"{receipt.funder} · {receipt.title}",
-            SourceLineKind.SUBSIDY,
-            receipt.subsidy_id,
-            receipt.on,
-            to_hundredths(receipt.amount),
-        )
-        for receipt in received
-    }
-    grants = build_sum_figure("subsidies", lines.values())
-    yield grants
-    if received:
-        dues = next(figure for figure in count_dues(context, span) if figure.key == "collected")
-        if dues.value:  # with no dues in the file, the share would always be 100 %
-            yield grants._replace(key="funding", whole=grants.value + dues.value)
-    funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
-    for funder_id, receipts in group_by_key(received, lambda receipt: funders[receipt.subsidy_id]).items():
-        yield build_sum_figure(
-            f"funder:{funder_id}", (lines[receipt.id] for receipt in receipts), name=receipts[0].funder
-        )
-
-
-def count_budget(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the total expenses, for a whole year only, since expenses have a year but no date."""
-    if span == AccountingPeriod.from_months(span.first_on, 12):
-        query = select(Expense.label, Expense.paid).where(Expense.year == span.first_on.year).order_by(Expense.id)
-        if lines := [
-            FigureSourceLine(label, amount=to_hundredths(paid))
-            for label, paid in context.session.execute(query)
-            if paid
-        ]:
-            yield build_sum_figure("budget", lines)

@@ -21,8 +21,7 @@ from secretariat.features.reports.queries.figure_builders import (
     build_sum_figure,
     group_by_key,
 )
-from secretariat.features.reports.rows import FigureSourceLine
-from secretariat.features.reports.rules import SourceLineKind
+from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
 
 
 def count_committees(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:

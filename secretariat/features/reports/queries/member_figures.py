@@ -25,8 +25,7 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     sort_by_amount,
 )
-from secretariat.features.reports.rows import FigureSourceLine
-from secretariat.features.reports.rules import HEADCOUNT_BRACKETS, find_bracket_bound
+from secretariat.features.reports.rules import HEADCOUNT_BRACKETS, FigureSourceLine, find_bracket_bound
 from secretariat.features.reports.text import format_report_year, format_size_bracket
 
 _TREND_YEARS = 6

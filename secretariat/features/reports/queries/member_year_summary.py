@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection
-from dataclasses import replace
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -13,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import split_words
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_enabled_features, load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import is_mandate_active
 from secretariat.features.dues.queries import load_year_dues
@@ -22,6 +21,7 @@ from secretariat.features.events.rules import OCCUPYING_STATES, EventState, Regi
 from secretariat.features.members.models import CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.reports.hookspecs import TIME_GIVEN
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_membership_periods,
     load_participations,
@@ -35,7 +35,6 @@ from secretariat.features.reports.rows.member_year_summary import (
     MemberYear,
     OpenEvent,
 )
-from secretariat.features.volunteering.queries import load_hours_between
 
 _POSTAL_DELAY = timedelta(days=3)
 
@@ -59,10 +58,11 @@ def load_member_years(
     counted, unnamed = members_on(periods, last_on), load_publication_opt_outs(session)
     visits = _load_visits(session, span, now, unnamed)
     hours, domains, groups = defaultdict(list), defaultdict(list), defaultdict(set)
-    for line in load_hours_between(session, span.first_on, last_on):
-        hours[line.organisation_id or line.person_id].append(
-            replace(line, person="") if line.person_id in unnamed else line
-        )
+    for list_time in TIME_GIVEN.enabled(load_enabled_features(session)):
+        for line in list_time(session, span.first_on, last_on):
+            hours[line.organisation_id or line.person_id].append(
+                line._replace(person="") if line.person_id in unnamed else line
+            )
     tagged = select(PartyDomain.party_id, CompetenceDomain.name).join(CompetenceDomain)
     for party_id, name in session.execute(tagged.order_by(CompetenceDomain.folded_name)):
         domains[party_id].append(name)

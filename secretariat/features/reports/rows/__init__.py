@@ -9,19 +9,8 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.reports.rules import FigureUnit, ReportCard, SourceLineKind
-from secretariat.features.reports.rules.indicators import Indicator, get_indicator
-
-
-class FigureSourceLine(NamedTuple):
-    """Hold a row that adds ``amount`` (out of ``whole``) to a figure and links to ``lead_id``."""
-
-    label: str
-    lead: SourceLineKind | None = None
-    lead_id: int | None = None
-    on: date | None = None
-    amount: int | None = None
-    whole: int | None = None
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
+from secretariat.features.reports.rules.indicators import get_indicator
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,12 +117,14 @@ class ReportDetail:
     """Hold a report, its recomputation as of ``today``, and the source ``lines`` by figure key.
 
     ``changed`` lists the keys whose frozen value differs from today's. ``years`` are selectable (year, label) pairs,
-    newest first; ``versions`` are (number, freeze date) pairs.
+    newest first; ``versions`` are (number, freeze date) pairs. ``counted_keys`` are the indicators that are still
+    counted: all but those of features switched off.
     """
 
     report: AnnualReport
     today: AnnualReport
     lines: Mapping[str, tuple[FigureSourceLine, ...]]
+    counted_keys: frozenset[str]
     changed: tuple[str, ...]
     years: tuple[tuple[int, str], ...]
     versions: tuple[tuple[int, date | None], ...]

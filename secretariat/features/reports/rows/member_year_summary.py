@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.volunteering.rows import HoursRow
+from secretariat.features.reports.rules import TimeGiven
 
 
 class MemberEventVisit(NamedTuple):
@@ -59,7 +59,7 @@ class MemberYear:
     is_counted: bool
     was_seen: bool
     visits: tuple[MemberEventVisit, ...]
-    hours: tuple[HoursRow, ...]
+    hours: tuple[TimeGiven, ...]
     dues: Decimal | None
     domains: tuple[str, ...]
     groups: frozenset[int]

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 
 LONGEST_SENTENCE = 600
+FULL_TIME_HOURS = 1607
 ATTENDANCE_BRACKETS = (0, 1, 6, 51)
 """Lower bounds, in participations, of the brackets of « Qui vient ? »."""
 HEADCOUNT_BRACKETS = (0, 1, 10, 50, 250)
@@ -74,13 +77,18 @@ class SourceLineKind(enum.StrEnum):
     EVENT = "event"
     MEETING = "meeting"
     DUES = "dues"
-    HOURS = "hours"
     MAILING = "mailing"
-    SUBSIDY = "subsidy"
-    PROJECT = "project"
     ACTION = "action"
-    PLEDGE = "pledge"
-    PRESS = "press"
+
+
+class TimeGiven(NamedTuple):
+    """Hold time that a person gave, on behalf of an organisation if any, to the committee named ``body``."""
+
+    person_id: int
+    person: str
+    organisation_id: int | None
+    body: str
+    minutes: int
 
 
 def compute_percent_change(value: int, before: int | None) -> int | None:
@@ -106,3 +114,38 @@ def compute_per_mille_shares(values: Sequence[int]) -> list[int]:
 def find_bracket_bound(count: int, bounds: Sequence[int]) -> int:
     """Return the largest bound that does not exceed ``count``; the bounds must include 0."""
     return max(bound for bound in bounds if bound <= count)
+
+
+class Indicator(NamedTuple):
+    """Describe a figure, or a family of figures with one per kind or area.
+
+    ``of_lines`` is the unit of the amounts that a rate is computed from. On a card, a lower ``order`` comes first.
+    ``caption`` replaces the label under a printed headline figure.
+    """
+
+    card: ReportCard
+    label: str
+    definition: str
+    unit: FigureUnit = FigureUnit.COUNT
+    of_lines: FigureUnit = FigureUnit.COUNT
+    order: int = 100
+    caption: str = ""
+
+    @property
+    def line_unit(self) -> FigureUnit:
+        """Return the unit of the amounts in the figure's source lines."""
+        return {FigureUnit.RATE: self.of_lines, FigureUnit.FULL_TIME: FigureUnit.MINUTES}.get(self.unit, self.unit)
+
+
+class FigureSourceLine(NamedTuple):
+    """Hold a row that adds ``amount`` (out of ``whole``) to a figure and links to ``lead_id``.
+
+    ``lead`` is a ``SourceLineKind``, or a key in the ``links`` of a feature's contribution.
+    """
+
+    label: str
+    lead: str | None = None
+    lead_id: int | None = None
+    on: date | None = None
+    amount: int | None = None
+    whole: int | None = None

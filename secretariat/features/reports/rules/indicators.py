@@ -1,30 +1,14 @@
-"""Define every report indicator with its card, unit and printed definition (NET-3)."""
+"""Define the always-present report indicators, each with its card, unit and printed definition (NET-3)."""
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from collections.abc import Collection, Mapping
+from functools import cache
 
 from secretariat.core.i18n import N_
-from secretariat.features.reports.rules import FigureUnit, ReportCard
-
-
-class Indicator(NamedTuple):
-    """Describe a figure, or a family of figures with one per kind or area.
-
-    ``of_lines`` is the unit of the amounts that a rate is computed from.
-    """
-
-    card: ReportCard
-    label: str
-    definition: str
-    unit: FigureUnit = FigureUnit.COUNT
-    of_lines: FigureUnit = FigureUnit.COUNT
-
-    @property
-    def line_unit(self) -> FigureUnit:
-        """Return the unit of the amounts in the figure's source lines."""
-        return {FigureUnit.RATE: self.of_lines, FigureUnit.FULL_TIME: FigureUnit.MINUTES}.get(self.unit, self.unit)
-
+from secretariat.core.registry import get_features
+from secretariat.features.reports.hookspecs import REPORT_FIGURES
+from secretariat.features.reports.rules import FigureUnit, Indicator, ReportCard
 
 _MEMBERS, _JOBS, _CAME = N_("Members"), N_("Jobs represented"), N_("Participations")
 _MEMBER = N_("Member: admitted, and neither gone nor suspended on the last day of the period; late with dues or not.")
@@ -33,26 +17,25 @@ _PARTICIPATION = N_(
     "Participation: a person noted present or connected, once per event. Cancelled events do not count."
 )
 _COLLECTED = N_("Dues collected: what was paid of the dues of the year by the last day of the period.")
-_RECEIVED = N_("Subsidies received: the instalments that came in the period, whatever year they were granted for.")
-_HOURS = N_("Hours given: the time given without pay that was noted for the period.")
 _SITTING = N_("Sitting: a meeting of a body that was held, with or without its quorum.")
 
-INDICATORS = {
+_INDICATORS = {
     "members": Indicator(ReportCard.HEAD, _MEMBERS, _MEMBER),
-    "jobs": Indicator(ReportCard.HEAD, _JOBS, _JOB),
+    "jobs": Indicator(ReportCard.HEAD, _JOBS, _JOB, caption=N_("jobs")),
     "events": Indicator(
         ReportCard.HEAD,
         N_("Events held"),
         N_("Event held: over, and neither cancelled, postponed nor a draft. Sittings of bodies are counted apart."),
+        caption=N_("events"),
     ),
-    "participations": Indicator(ReportCard.HEAD, _CAME, _PARTICIPATION),
+    "participations": Indicator(ReportCard.HEAD, _CAME, _PARTICIPATION, caption=N_("participations")),
     "came": Indicator(
         ReportCard.HEAD,
         N_("Members who came"),
         N_("Members who came: those of the last day with one participation at least, out of all of them."),
         FigureUnit.RATE,
+        caption=N_("members who came"),
     ),
-    "hours": Indicator(ReportCard.HEAD, N_("Hours given"), _HOURS, FigureUnit.MINUTES),
     "kind": Indicator(ReportCard.KINDS, _CAME, _PARTICIPATION),
     "area": Indicator(
         ReportCard.AREAS,
@@ -130,23 +113,6 @@ INDICATORS = {
         FigureUnit.RATE,
     ),
     "trainings": Indicator(ReportCard.AUDIENCE, N_("Trainings held"), N_("The events held of the kind “Training”.")),
-    "letters": Indicator(
-        ReportCard.AUDIENCE,
-        N_("Weekly letters sent"),
-        N_("The issues of the letter of which one message at least left in the period."),
-    ),
-    "full_time": Indicator(
-        ReportCard.NETWORK,
-        N_("Hours given, in full-time jobs"),
-        N_("The hours given, divided by the 1,607 of a year’s work."),
-        FigureUnit.FULL_TIME,
-    ),
-    "worth": Indicator(
-        ReportCard.NETWORK,
-        N_("Worth of the hours given"),
-        N_("Each hour at the rate of its day; an hour without a rate counts for nothing."),
-        FigureUnit.MONEY,
-    ),
     "actions": Indicator(
         ReportCard.NETWORK,
         N_("Actions completed"),
@@ -156,38 +122,6 @@ INDICATORS = {
         ReportCard.NETWORK,
         N_("Firms accompanied"),
         N_("The organisations whose journal has one appointment at least in the period; a call or an event is none."),
-    ),
-    "presented": Indicator(
-        ReportCard.NETWORK,
-        N_("Projects presented"),
-        N_("The projects on which the committee gave an opinion in the period."),
-    ),
-    "labelled": Indicator(
-        ReportCard.NETWORK,
-        N_("Projects given the label"),
-        N_("The projects labelled in the period, with or without reserves."),
-    ),
-    "label_rate": Indicator(
-        ReportCard.NETWORK,
-        N_("Rate of labelling"),
-        N_("The projects given the label, out of those presented."),
-        FigureUnit.RATE,
-    ),
-    "aids": Indicator(
-        ReportCard.NETWORK,
-        N_("Aid obtained by the projects"),
-        N_("The amounts notified to labelled projects in the period, as those who carry them declared."),
-        FigureUnit.MONEY,
-    ),
-    "signatories": Indicator(
-        ReportCard.NETWORK,
-        N_("Signatories of the pledges"),
-        N_("The organisations that had signed, on the last day, the version in force of one text at least."),
-    ),
-    "press": Indicator(
-        ReportCard.NETWORK,
-        N_("Articles and broadcasts"),
-        N_("The different articles and broadcasts that spoke of the association in the period."),
     ),
     "sitting": Indicator(ReportCard.MEETINGS, N_("Sittings held"), _SITTING),
     "sittings": Indicator(ReportCard.BODIES, N_("Sittings held"), _SITTING),
@@ -216,33 +150,31 @@ INDICATORS = {
         FigureUnit.RATE,
         FigureUnit.MONEY,
     ),
-    "subsidies": Indicator(ReportCard.MONEY, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
-    "funding": Indicator(
-        ReportCard.MONEY,
-        N_("Share of the subsidies"),
-        N_("Subsidies received, out of subsidies and dues together; other income is in the accounts, not here."),
-        FigureUnit.RATE,
-        FigureUnit.MONEY,
-    ),
-    "budget": Indicator(
-        ReportCard.MONEY,
-        N_("Budget: expenses noted"),
-        N_("The expenses of a whole year that were noted for subsidies, each once; other charges are in the accounts."),
-        FigureUnit.MONEY,
-    ),
     "due": Indicator(ReportCard.DUES, N_("Dues collected"), _COLLECTED, FigureUnit.MONEY),
-    "funder": Indicator(ReportCard.FUNDERS, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
 }
 """Indicators by key. The key of a figure in a family has a suffix, as in ``kind:webinar``."""
 
-_RANKS = {key: rank for rank, key in enumerate(INDICATORS)}
+
+def list_indicators(features: Collection[str]) -> dict[str, Indicator]:
+    """Return the indicators by key in display order, with those that these features contribute."""
+    indicators = dict(_INDICATORS)
+    for build in REPORT_FIGURES.enabled(features):
+        indicators |= build().indicators
+    cards = list(ReportCard)
+    return dict(sorted(indicators.items(), key=lambda item: (cards.index(item[1].card), item[1].order)))
+
+
+@cache
+def get_all_indicators() -> Mapping[str, Indicator]:
+    """Return the indicators of all features, even those switched off, whose figures frozen reports may hold."""
+    return list_indicators(get_features())
+
+
+def get_indicator_key(key: str) -> str:
+    """Return the indicator's part of a figure key: ``kind`` for ``kind:webinar``."""
+    return key.partition(":")[0]
 
 
 def get_indicator(key: str) -> Indicator:
     """Return the indicator for a figure key such as ``kind:webinar``."""
-    return INDICATORS[key.partition(":")[0]]
-
-
-def get_indicator_rank(key: str) -> int:
-    """Return the display position of a figure key's indicator."""
-    return _RANKS[key.partition(":")[0]]
+    return get_all_indicators()[get_indicator_key(key)]

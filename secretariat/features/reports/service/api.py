@@ -12,7 +12,6 @@ from secretariat.features.reports.queries import draft_and_frozen_reports
 from secretariat.features.reports.queries.event_figures import count_events
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.member_figures import count_members
-from secretariat.features.reports.queries.non_event_activity_figures import count_hours
 from secretariat.features.reports.rows import AnnualReport
 from secretariat.features.reports.text import format_report_file_name
 from secretariat.pdf.atomic_file_output import Target
@@ -26,13 +25,10 @@ HEADLINES = (
     "participations",
     "people",
     "came",
-    "hours",
     "joined",
     "left",
 )
-"""Keys of the figures that other features quote; ``hours`` is in minutes, ``areas`` counts départements or
-provinces.
-"""
+"""Keys of the figures that other features quote; ``areas`` counts départements or provinces."""
 
 
 def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]:
@@ -44,7 +40,7 @@ def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]
         draft_and_frozen_reports.load_report_versions(session, year),
     )
     context = ReportContext(session, now, counts_managers=bool(year_versions and year_versions[-1].counts_managers))
-    sources = (count_members, count_events, count_hours)
+    sources = (count_members, count_events)
     values = {figure.key: figure.value for source in sources for figure in source(context, span)}
     return {key: values.get(key, 0) for key in HEADLINES}
 

@@ -11,17 +11,18 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING
 from secretariat.features.events.rules.kind_keys_and_labels import PLURALS, format_kind_plural
-from secretariat.features.reports.rows import AnnualReport, FigureSourceLine, IndicatorFigure
+from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (
     ATTENDANCE_BRACKETS,
+    FULL_TIME_HOURS,
     HEADCOUNT_BRACKETS,
     SHARE_CARDS,
+    FigureSourceLine,
     FigureUnit,
     ReportCard,
     compute_per_mille_shares,
     compute_percent_change,
 )
-from secretariat.features.volunteering.rules import FULL_TIME_HOURS
 
 NO_FIGURES = N_("The file holds no figures for {year}.")
 _FULL_TIME_MINUTES = FULL_TIME_HOURS * 60
@@ -83,6 +84,8 @@ def format_attendance_bracket(lower_bound: int) -> str:
 
 def format_card_title(report: AnnualReport, card: ReportCard) -> str:
     """Return a report card's title, with provinces instead of départements where they apply."""
+    if card is ReportCard.MONEY and report.get("subsidies") is None:
+        return _("Dues")
     return _(_PROVINCE_LABELS.get(card.label, card.label) if report.has_provinces else card.label)
 
 

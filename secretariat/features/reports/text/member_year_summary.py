@@ -8,14 +8,14 @@ from datetime import datetime
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_hours
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.rows import Stationery
 from secretariat.features.events.rules.kind_keys_and_labels import format_kind_plural
 from secretariat.features.members.rules import Gender, infer_gender
 from secretariat.features.reports.rows.member_year_summary import MemberEventVisit, MemberYear
-from secretariat.features.volunteering.rows import HoursRow
-from secretariat.features.volunteering.text import format_hours
+from secretariat.features.reports.rules import TimeGiven
 
 
 def format_span_years(span: AccountingPeriod) -> str:
@@ -96,7 +96,7 @@ def _format_hours_given(member: MemberYear) -> str:
     return _("you gave {time} {to_whom}, {most} of them by {name}", most=format_hours(top_minutes), name=name, **values)
 
 
-def format_hours_beneficiary(hours: Sequence[HoursRow]) -> str:
+def format_hours_beneficiary(hours: Sequence[TimeGiven]) -> str:
     """Name the beneficiary of volunteer hours: « au club Cyber » or « à l'association ».
 
     A committee is named only if it got all the hours and its French article is known.

@@ -16,8 +16,16 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_day_month
 from secretariat.core.routes import Route
 from secretariat.features.reports import text as reports_text
-from secretariat.features.reports.rows import AnnualReport, FigureSourceLine, IndicatorFigure, ReportDetail
-from secretariat.features.reports.rules import FigureUnit, ReportCard, SourceLineKind, compute_percent_change
+from secretariat.features.reports.hookspecs import REPORT_FIGURES
+from secretariat.features.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
+from secretariat.features.reports.rules import (
+    FigureSourceLine,
+    FigureUnit,
+    ReportCard,
+    SourceLineKind,
+    compute_percent_change,
+)
+from secretariat.features.reports.rules.indicators import get_indicator_key
 from secretariat.features.reports.ui.figure_cards import ALL_FIGURES_PREFIX
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -32,18 +40,13 @@ from secretariat.ui.widgets.table_view import RowTableView
 CHANGED = "changed"
 """Key of the list of figures that changed since the report was frozen."""
 _WIDTH, _CELL_PADDING = 364, 24
-_LINK_TARGETS: dict[SourceLineKind, tuple[str, Callable[[int], Route]]] = {
+_LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
     SourceLineKind.MEMBER: (N_("Open the record"), routes.MemberRoute),
     SourceLineKind.EVENT: (N_("See in Events"), routes.EventRoute),
     SourceLineKind.MEETING: (N_("See the meeting"), routes.MeetingRoute),
     SourceLineKind.DUES: (N_("See in Dues"), routes.MemberDuesRoute),
-    SourceLineKind.HOURS: (N_("See the hours"), lambda _id: routes.CommitteesRoute(hours=True)),
     SourceLineKind.MAILING: (N_("See the mailing"), routes.MailingRoute),
-    SourceLineKind.SUBSIDY: (N_("See the subsidy"), routes.GrantsRoute),
-    SourceLineKind.PROJECT: (N_("See the project"), routes.ProjectRoute),
     SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: routes.AllTasksRoute()),
-    SourceLineKind.PLEDGE: (N_("See the signatories"), routes.ChartersRoute),
-    SourceLineKind.PRESS: (N_("See the coverage"), lambda _id: routes.PressRoute("coverage")),
 }
 _AMOUNTS = {FigureUnit.MONEY: (N_("Sum"), 104), FigureUnit.MINUTES: (N_("Duration"), 84)}
 _COUNTS = {
@@ -64,7 +67,7 @@ class DrillDownRow:
     value: int | Decimal | None = None
     other: str = ""
     other_value: int | Decimal | None = None
-    lead: SourceLineKind | None = None
+    lead: str | None = None
     lead_id: int | None = None
     key: str = ""
 
@@ -119,6 +122,9 @@ class DrillDownPanel(Panel):
     def __init__(self, context: UiContext) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
         self._context = context
+        self._links = dict(_LINK_TARGETS)
+        for build in REPORT_FIGURES.enabled(context.features):
+            self._links |= build().links
         self._tables: dict[_ColumnLayout, RowTableView] = {}
         self.table: RowTableView | None = None
         self.setFixedWidth(_WIDTH)
@@ -126,7 +132,8 @@ class DrillDownPanel(Panel):
         self.definition, self.today = label("", "small", wrap=True), label("", "medium", tone="warn", wrap=True)
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self._stack = QStackedWidget()
-        self._stack.addWidget(make_centred_panel(EmptyState("list", _("Nothing was counted here"))))
+        self.empty = EmptyState("list", "")
+        self._stack.addWidget(make_centred_panel(self.empty))
         self.open_button = button(
             "", icon="right", on=lambda: self._open_row(self.table.select_action_row() if self.table else None)
         )
@@ -146,6 +153,7 @@ class DrillDownPanel(Panel):
     def show_key(self, detail: ReportDetail, key: str) -> bool:
         """Show the rows for a figure, card or ``CHANGED`` key; return False if the report has none."""
         report = detail.report
+        self.empty.set_texts(_("Nothing was counted here"), "")
         if key == CHANGED:
             self._show_changed(detail)
             return bool(detail.changed)
@@ -185,6 +193,8 @@ class DrillDownPanel(Panel):
             (_("Out of"), width if unit is FigureUnit.MONEY else 56) if any(item.whole for item in lines) else None,
         )
         name = f"{reports_text.format_figure_label(report, figure)} {report.label}"
+        if get_indicator_key(figure.key) not in detail.counted_keys:
+            self.empty.set_texts(_("The details are no longer available"), "")
         self._show_rows(
             shape, name, [_build_row(index, item, unit, report.currency) for index, item in enumerate(lines)]
         )
@@ -277,7 +287,7 @@ class DrillDownPanel(Panel):
         self.setTabOrder(table, self.open_button)
         self.setTabOrder(self.open_button, self.export)
         lead = next((item.lead for item in rows if item.lead), None)
-        self.open_button.setText(_(_LINK_TARGETS[lead][0]) if lead else _("See its rows"))
+        self.open_button.setText(_(self._links[lead][0]) if lead else _("See its rows"))
         if had_focus:
             table.setFocus()
 
@@ -285,7 +295,7 @@ class DrillDownPanel(Panel):
         if item is not None and item.key:
             self.key_requested.emit(item.key)
         elif item is not None and item.lead is not None and item.lead_id is not None:
-            self._context.go_to(_LINK_TARGETS[item.lead][1](item.lead_id))
+            self._context.go_to(self._links[item.lead][1](item.lead_id))
         elif item is not None:
             self._context.notify(_("This line has no record to open."), kind="refused")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from functools import partial
 
 from PySide6.QtCore import QSize, Qt, Signal
@@ -14,7 +15,7 @@ from secretariat.core.routes import EventsRoute, WriteToMembersRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
 from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FACT_CARDS, FigureUnit, ReportCard
-from secretariat.features.reports.rules.indicators import INDICATORS
+from secretariat.features.reports.rules.indicators import get_all_indicators, get_indicator, list_indicators
 from secretariat.features.reports.ui.bar_charts import (
     FigureBarChart,
     FigureChartRow,
@@ -61,7 +62,7 @@ class FigureTile(QPushButton):
         self.setProperty("kind", "card")
         self.setCheckable(True)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
-        self.title = ElidedLabel(_(INDICATORS[key].label), "small")
+        self.title = ElidedLabel(_(get_indicator(key).label), "small")
         self.figure, self.before = ElidedLabel("…", "fig"), ElidedLabel("", "small")
         self.setAccessibleName(self.title.whole_text())
         self.setLayout(column(self.title, self.figure, self.before, spacing=1, margins=(12, 10, 4, 10)))
@@ -177,8 +178,9 @@ class ReportCardGrid(QWidget):
         self._detail: ReportDetail | None = None
         self._layout_state: tuple[object, ...] = ()
         self.tiles = {
-            key: FigureTile(key) for key, indicator in INDICATORS.items() if indicator.card is ReportCard.HEAD
+            key: FigureTile(key) for key, indicator in get_all_indicators().items() if indicator.card is ReportCard.HEAD
         }
+        self._tile_keys: Collection[str] = list_indicators(context.features).keys()
         self._top, self._grid = QGridLayout(), QGridLayout()
         self.setLayout(column(self._top, self._grid, None, spacing=12, margins=(24, 16, 16, 16)))
         for grid in (self._top, self._grid):
@@ -210,6 +212,7 @@ class ReportCardGrid(QWidget):
     def show_detail(self, detail: ReportDetail) -> None:
         """Display a report, hiding the cards that have no figures."""
         self._detail, report = detail, detail.report
+        self._tile_keys = detail.counted_keys | {figure.key for figure in report.figures}
         for key, tile in self.tiles.items():
             if figure := report.get(key):
                 tile.show_figure(report, figure)
@@ -257,18 +260,19 @@ class ReportCardGrid(QWidget):
 
     def _lay_out(self) -> None:
         columns = 2 if self.width() >= _TWO_COLUMNS else 1
-        if (columns, *self._visible_cards) == self._layout_state:
+        tiles: list[QWidget] = [tile for key, tile in self.tiles.items() if key in self._tile_keys]
+        if (columns, *tiles, *self._visible_cards) == self._layout_state:
             return
-        self._layout_state = (columns, *self._visible_cards)
-        everything: list[QWidget] = [self._empty_card, *self.cards.values()]
-        tiles: list[QWidget] = [*self.tiles.values()]
-        for grid, widgets, count in ((self._top, tiles, 3 * columns), (self._grid, self._visible_cards, columns)):
+        self._layout_state = (columns, *tiles, *self._visible_cards)
+        everything: list[QWidget] = [*self.tiles.values(), self._empty_card, *self.cards.values()]
+        tiles_per_row = min(3 * columns, len(tiles))
+        for grid, widgets, count in ((self._top, tiles, tiles_per_row), (self._grid, self._visible_cards, columns)):
             # merely taking the layout item out would keep its outdated height
-            for widget in (*tiles, *everything):
+            for widget in everything:
                 grid.removeWidget(widget)
             for index in range(max(count, grid.columnCount())):
                 grid.setColumnStretch(index, index < count)
             for index, widget in enumerate(widgets):
                 grid.addWidget(widget, index // count, index % count)
         for widget in everything:
-            widget.setVisible(widget in self._visible_cards)
+            widget.setVisible(widget in tiles or widget in self._visible_cards)

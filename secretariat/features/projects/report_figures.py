@@ -1,0 +1,70 @@
+"""Count the projects examined and labelled for the activity report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ProjectRoute
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.projects.queries import load_aids_between, load_opinions_between
+from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.queries.figure_builders import (
+    CountedFigure,
+    ReportContext,
+    build_count_figure,
+    build_sum_figure,
+    to_hundredths,
+)
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
+
+
+def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the numbers of projects examined and labelled in a period, and the funding notified."""
+    opinions = load_opinions_between(context.session, *span)
+    lines = [
+        (
+            FigureSourceLine(opinion.title, "project", opinion.project_id, opinion.given_on),
+            opinion.is_label,
+        )
+        for opinion in opinions
+    ]
+    labelled = [line for line, is_label in lines if is_label]
+    yield build_count_figure("presented", (line for line, _is_label in lines))
+    yield build_count_figure("labelled", labelled)
+    yield build_count_figure("label_rate", labelled, whole=len(lines))
+    aids = load_aids_between(context.session, *span)
+    yield build_sum_figure(
+        "aids",
+        (FigureSourceLine(aid.title, "project", aid.id, aid.aid_on, to_hundredths(aid.aid)) for aid in aids),
+    )
+
+
+REPORT_CONTRIBUTION = ReportContribution(
+    indicators={
+        "presented": Indicator(
+            ReportCard.NETWORK,
+            N_("Projects presented"),
+            N_("The projects on which the committee gave an opinion in the period."),
+        ),
+        "labelled": Indicator(
+            ReportCard.NETWORK,
+            N_("Projects given the label"),
+            N_("The projects labelled in the period, with or without reserves."),
+        ),
+        "label_rate": Indicator(
+            ReportCard.NETWORK,
+            N_("Rate of labelling"),
+            N_("The projects given the label, out of those presented."),
+            FigureUnit.RATE,
+        ),
+        "aids": Indicator(
+            ReportCard.NETWORK,
+            N_("Aid obtained by the projects"),
+            N_("The amounts notified to labelled projects in the period, as those who carry them declared."),
+            FigureUnit.MONEY,
+        ),
+    },
+    sources=(count_projects,),
+    links={"project": (N_("See the project"), ProjectRoute)},
+)

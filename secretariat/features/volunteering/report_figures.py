@@ -1,0 +1,77 @@
+"""Count the volunteer hours for the activity report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import CommitteesRoute
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.queries.figure_builders import (
+    CountedFigure,
+    ReportContext,
+    build_sum_figure,
+    to_hundredths,
+)
+from secretariat.features.reports.rules import (
+    FigureSourceLine,
+    FigureUnit,
+    Indicator,
+    ReportCard,
+    TimeGiven,
+)
+from secretariat.features.volunteering.queries import load_hours_between
+
+
+def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield a period's volunteer time, its full-time equivalent and its monetary value."""
+    rows = load_hours_between(context.session, *span)[::-1]
+    lines = [FigureSourceLine(row.person, "hours", row.id, row.given_on, row.minutes) for row in rows]
+    yield build_sum_figure("hours", lines)
+    yield build_sum_figure("full_time", lines)
+    valued = [
+        line._replace(amount=to_hundredths(row.worth)) for row, line in zip(rows, lines, strict=True) if row.worth
+    ]
+    if valued:
+        yield build_sum_figure("worth", valued)
+
+
+def iter_time_given(session: Session, first_on: date, last_on: date) -> Iterator[TimeGiven]:
+    """Yield the hours of a period for the members' yearly summaries."""
+    return (
+        TimeGiven(row.person_id, row.person, row.organisation_id, row.body, row.minutes)
+        for row in load_hours_between(session, first_on, last_on)
+    )
+
+
+REPORT_CONTRIBUTION = ReportContribution(
+    indicators={
+        "hours": Indicator(
+            ReportCard.HEAD,
+            N_("Hours given"),
+            N_("Hours given: the time given without pay that was noted for the period."),
+            FigureUnit.MINUTES,
+            caption=N_("given without pay"),
+        ),
+        "full_time": Indicator(
+            ReportCard.NETWORK,
+            N_("Hours given, in full-time jobs"),
+            N_("The hours given, divided by the 1,607 of a year’s work."),
+            FigureUnit.FULL_TIME,
+            order=10,
+        ),
+        "worth": Indicator(
+            ReportCard.NETWORK,
+            N_("Worth of the hours given"),
+            N_("Each hour at the rate of its day; an hour without a rate counts for nothing."),
+            FigureUnit.MONEY,
+            order=10,
+        ),
+    },
+    sources=(count_hours,),
+    links={"hours": (N_("See the hours"), lambda _id: CommitteesRoute(hours=True))},
+)
