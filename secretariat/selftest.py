@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any, NoReturn, TextIO
 
 from secretariat import __version__
+from secretariat.application.integrity_checks import build_integrity_report
 
 PASSED, FAILED, UNWRITABLE = 0, 1, 2
 LIMIT_S = 300.0
@@ -220,7 +221,7 @@ def _check_demo(state: dict[str, Any]) -> str:
     build_demo(app)
     app.close()
     app = state["app"] = open_association(file, load_settings())
-    report = app.check()
+    report = build_integrity_report(app)
     assert (report["members"], report["integrity"]) == (184, "ok"), report
     return f"{report['members']} members, {report['jobs_represented']} jobs"
 
@@ -234,7 +235,7 @@ def _check_import_and_undo(state: dict[str, Any]) -> str:
     report = app.imports.import_file(source, {}, False, None)
     assert report.new == 1, report
     app.undo()
-    assert app.check()["members"] == 184
+    assert build_integrity_report(app)["members"] == 184
     return "1 member imported and undone"
 
 

@@ -74,17 +74,14 @@ class Application:
 
     association: AssociationService = lazy_service(
         "features.association.service:AssociationService",
-        has_amounts="features.dues.queries.scales:has_amounts",
         followed="features.meetings.statutes.service:sync_resolution_rules",
     )
     members: MembersService = lazy_service(
         "features.members.service:MembersService",
-        cancel_dues="features.dues.service.due_adjustment_and_collection:write_off_dues",
         add_tasks="features.tasks.task_mutations:add_tasks",
     )
     imports: MemberImportService = lazy_service(
         "features.members.importing.service:MemberImportService",
-        dues="features.dues.lazy_dues_import_loader:load_listed_dues",
         are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
     related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
@@ -381,8 +378,6 @@ class Application:
             return load_journal_history(unit.session, table=table, row_id=row_id, limit=limit, before_id=before_id)
 
     anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
-    check = lazy_import("application.integrity_checks:build_integrity_report")
-    paid_ahead = lazy_import("features.dues.prepaid_members:load_prepaid_members")
 
     def print_cards(
         self,

@@ -13,6 +13,7 @@ import pypdf
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import get_language, set_language
@@ -230,7 +231,7 @@ def test_this_years_assembly_is_prepared(shown: Application) -> None:
 def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: Application) -> None:
     app = Application(Store.create(tmp_path / "again.secretariat", clock=shown.clock, actor="A", workstation="s"))
     build_demo(app)
-    assert app.check() == shown.check()
+    assert build_integrity_report(app) == build_integrity_report(shown)
     # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
     first = app.meetings.find("2025-AGO-01")
     assert (

@@ -13,6 +13,7 @@ import pytest
 import sqlalchemy as sa
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
@@ -108,7 +109,7 @@ def test_the_demonstration_of_before_keeps_every_figure(
     monkeypatch.undo()
     application = Application(Store.open(file))
     assert figures_now(application) == before
-    assert application.check()["integrity"] == "ok"
+    assert build_integrity_report(application)["integrity"] == "ok"
     assert any(row.method == "cheque" for row in application.dues.payments())
     assert not application.dues.undeposited_cheques().ids, "the cheques of before are at the bank"
     application.close()

@@ -14,6 +14,7 @@ from alembic.migration import MigrationContext
 from alembic.script import ScriptDirectory
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.db.change_journal import RowChange
 from secretariat.db.errors import WrongFileError
 from secretariat.db.migrate import get_head_revision, get_migrations_folder, list_revisions, needs_migration
@@ -206,8 +207,8 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     monkeypatch.undo()
     store = Store.open(file)
     application = Application(store)
-    assert application.check()["integrity"] == "ok"
-    assert application.check()["members"] == 184
+    assert build_integrity_report(application)["integrity"] == "ok"
+    assert build_integrity_report(application)["members"] == 184
     application.close()
     after = _contents(file)
     for table, rows in before.items():

@@ -10,7 +10,6 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
@@ -30,6 +29,7 @@ from secretariat.features.association.commands import (
     UpdateAssociation,
 )
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
+from secretariat.features.association.hookspecs import HAS_AMOUNTS
 from secretariat.features.association.models import (
     Association,
     AssociationSignatory,
@@ -55,7 +55,6 @@ class CurrencyInUseError(UserError):
 class AssociationService(BaseService):
     """Read and change the association's identity, statutes, signatories and letter templates.
 
-    Two callbacks come from higher-level features: ``has_amounts`` returns whether any amount is recorded, and
     ``followed`` is a context manager that updates pending resolutions when the statutes change.
     """
 
@@ -73,11 +72,10 @@ class AssociationService(BaseService):
         self,
         store: Store,
         *,
-        has_amounts: Callable[[Session], bool] = lambda _session: False,
         followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
     ) -> None:
         super().__init__(store)
-        self._has_amounts, self._sync_resolutions = has_amounts, followed
+        self._sync_resolutions = followed
 
     def letterhead(self) -> Letterhead:
         """Build the header and footer of the association's documents."""
@@ -124,7 +122,9 @@ class AssociationService(BaseService):
         """
         with self._store.write(N_("Association settings changed")) as unit:
             row = unit.edit(Association, queries.load_association(unit.session).id, command.version)
-            if command.currency not in (UNCHANGED, row.currency) and self._has_amounts(unit.session):
+            if command.currency not in (UNCHANGED, row.currency) and any(
+                has_amounts(unit.session) for has_amounts in HAS_AMOUNTS.all()
+            ):
                 raise CurrencyInUseError(
                     N_("The currency can no longer change: amounts are recorded in {currency}. Create another file."),
                     currency=row.currency,

@@ -14,8 +14,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, SigningMethod, organisation_name_key
-from secretariat.features.dues.cli.dues import find_member_id
-from secretariat.features.dues.cli.letters import send_letters
+from secretariat.features.mail.cli import send_letters
+from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import DuesRoute, DuesScalesRoute, LateDuesRoute, PaymentsRoute
+from secretariat.features.association.hookspecs import HAS_AMOUNTS
 from secretariat.features.dues import FEATURE
+from secretariat.features.members.hookspecs import LISTED_PAYMENTS, WRITE_OFF_DEBTS, ListedPayments
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -18,12 +21,15 @@ from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from sqlalchemy.orm import Session
+
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.formats.table_reader import ParsedTable
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -70,6 +76,27 @@ def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     from secretariat.features.dues.service.invoices import check_invoices_preserved
 
     check_invoices_preserved(unit, changes)
+
+
+@HAS_AMOUNTS.implement(FEATURE)
+def _has_amounts(session: Session) -> bool:
+    from secretariat.features.dues.queries.scales import has_amounts
+
+    return has_amounts(session)
+
+
+@WRITE_OFF_DEBTS.implement(FEATURE)
+def _write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
+    from secretariat.features.dues.service.due_adjustment_and_collection import write_off_dues
+
+    write_off_dues(unit, party_id, on, reason)
+
+
+@LISTED_PAYMENTS.implement(FEATURE)
+def _read_listed_payments(session: Session, table: ParsedTable, keys: Sequence[str], today: date) -> ListedPayments:
+    from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter
+
+    return DuesPaymentImporter(session, table, keys, today)
 
 
 def _add_commands(commands: Any) -> None:

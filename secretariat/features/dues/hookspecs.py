@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -14,6 +15,8 @@ if TYPE_CHECKING:
 
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit
+    from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
+    from secretariat.features.dues.rows.scales import AssemblyVotes
     from secretariat.features.mail.rows import Enclosure
 
 BANK_MATCHES: Hook[Callable[[], Select[int | None, int | None, int | None]]] = Hook()
@@ -27,3 +30,13 @@ NEXT_VOTES: Hook[Callable[[Session, date], date | None]] = Hook()
 
 CALL_ENCLOSURES: Hook[Callable[[Store, ReadUnit, int, Collection[int]], Iterable[Enclosure]]] = Hook()
 """Return what may be enclosed with the call for a year's dues to the parties with these ids."""
+
+
+ASSEMBLY_VOTES: Hook[Callable[[Session, date], AssemblyVotes]] = Hook()
+"""Return the resolutions that may adopt a scale, as of a date."""
+
+UNPAID_TICKETS: Hook[Callable[[Session], Mapping[int, Sequence[UnpaidTicket]]]] = Hook()
+"""Return by party id what is owed for events, so that this money is not entered as dues."""
+
+UNBANKED_TICKET_CHEQUES: Hook[Callable[[Session], Sequence[Decimal]]] = Hook()
+"""Return the amounts of the cheques received for events, which go to the bank without a deposit slip."""

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from decimal import Decimal
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import EventSettingsRoute, EventsRoute
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
+from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
@@ -27,6 +29,7 @@ if TYPE_CHECKING:
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
+    from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
@@ -72,6 +75,20 @@ def _find_closing_issues(session: Session, _history: MoneyHistory, accounts: Per
     from secretariat.features.events.queries.ticket_prices_and_payments import find_ticket_issues
 
     return find_ticket_issues(session, *accounts.span)
+
+
+@UNPAID_TICKETS.implement(FEATURE)
+def _load_unpaid_tickets(session: Session) -> dict[int, list[UnpaidTicket]]:
+    from secretariat.features.events.queries.registration_balances import load_unpaid_tickets
+
+    return load_unpaid_tickets(session)
+
+
+@UNBANKED_TICKET_CHEQUES.implement(FEATURE)
+def _load_unbanked_cheques(session: Session) -> list[Decimal]:
+    from secretariat.features.events.queries.registration_balances import load_unbanked_ticket_cheques
+
+    return load_unbanked_ticket_cheques(session)
 
 
 def _add_commands(commands: Any) -> None:

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_long_date, format_money
+from secretariat.core.locale_formatting import format_long_date
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
@@ -90,15 +89,3 @@ def format_wrong_event_warning(preview: ParticipantImportDetail) -> str:
             day=format_long_date(preview.named_event.starts_on),
         )
     return ""
-
-
-def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
-    """Format the amount owed or to refund on a registration, naming the person and the event."""
-    values = {
-        "amount": format_money(abs(registration.left), registration.currency),
-        "name": registration.name,
-        "title": registration.title,
-    }
-    if registration.left > 0:
-        return _("{name} owes {amount} for “{title}”", **values)
-    return _("{amount} to give back to {name} for “{title}”", **values)

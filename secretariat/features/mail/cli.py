@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import getpass
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,15 +19,19 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json
 from secretariat.core.credentials import save_password
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.file_names import find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_time
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter import cli as newsletter
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.features.mail.rows import Addressee
     from secretariat.features.newsletter.rows import EndedConsent
 
 _MAX_REPORT_BYTES = 10_000_000
@@ -264,3 +269,41 @@ def set_up_mail_account(context: CommandContext, arguments: Any) -> None:
     account = verify_mail_account(account, password, echo_step, reads_bounces=arguments.refusals)
     if not save_mail_account(context.settings, account, password):
         echo_error(_("This computer has no keyring: the password is asked for again at the next start."))
+
+
+def send_letters(
+    app: Application,
+    letters: Correspondence,
+    recipients: Sequence[Addressee],
+    enclosure_keys: Sequence[str],
+    target: Path | None,
+) -> str:
+    """Queue e-mails and print letters according to each recipient's channel, and return a status message.
+
+    E-mails use this workstation's first mail account. Without an account they are written as drafts, in a folder beside
+    ``target`` or in the working directory.
+    """
+    sender = next((account.address for account in app.accounts()), "")
+    channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
+    count = sum(addressee.channel is Channel.EMAIL for addressee in recipients)
+    pdf_path = target if count < len(recipients) else None
+    mailing_id = app.queue_mailing(
+        letters,
+        channels,
+        enclosures=enclosure_keys,
+        sender=sender,
+        letters_to=pdf_path,
+        held_s=0,
+        progress=ConsoleProgress(),
+    )
+    if sender or not count:
+        waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
+        return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
+    folder = find_unused_path((target.parent if target else Path.cwd()) / safe_file_name(letters.mailing_title))
+    app.write_drafts(mailing_id, folder)
+    return ngettext(
+        "{count} e-mail to send with your mail program: {folder}",
+        "{count} e-mails to send with your mail program: {folder}",
+        count,
+        folder=folder,
+    )

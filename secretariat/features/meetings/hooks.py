@@ -16,7 +16,7 @@ from secretariat.core.routes import (
     StatuteSettingsRoute,
     StatutesRoute,
 )
-from secretariat.features.dues.hookspecs import NEXT_VOTES
+from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.dues.rows.scales import AssemblyVotes
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
@@ -118,6 +119,13 @@ def _find_next_vote(session: Session, on: date) -> date | None:
     from secretariat.features.meetings.queries.applicable_statutes import find_next_vote_requiring_dues
 
     return find_next_vote_requiring_dues(session, on)
+
+
+@ASSEMBLY_VOTES.implement(FEATURE)
+def _load_assembly_votes(session: Session, on: date) -> AssemblyVotes:
+    from secretariat.features.meetings.queries.applicable_statutes import load_assembly_votes
+
+    return load_assembly_votes(session, on)
 
 
 def _add_commands(commands: Any) -> None:

@@ -14,7 +14,6 @@ from secretariat.core.routes import Route
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.member_directory.member_display_status import MemberStatus
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, Channel, PartyKind, State
@@ -238,22 +237,3 @@ class MembershipCounts:
     candidates: int
     standings: Mapping[DuesStatus, int]
     departements: tuple[DepartementCount, ...]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AssemblyResolution:
-    """Hold a general assembly's resolution and the assembly's date."""
-
-    id: int
-    number: int
-    title: str
-    state: ResolutionState
-    held_on: date
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AssemblyVotes:
-    """Hold the resolutions that may adopt a scale, newest meeting first, and the next assembly's date."""
-
-    resolutions: tuple[AssemblyResolution, ...] = ()
-    next_on: date | None = None

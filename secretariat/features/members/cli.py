@@ -1,8 +1,8 @@
-"""Define the ``cards`` command, which prints the membership cards."""
+"""Define the ``cards`` command, which prints the membership cards, and find the member that a command names."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -12,7 +12,11 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import N_, _, ngettext
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 
 def add_commands(commands: Any) -> None:
@@ -39,3 +43,11 @@ def print_cards(context: CommandContext, arguments: Any) -> None:
             file=target,
         )
     )
+
+
+def find_member_id(app: Application, number: str) -> int:
+    """Return the party id of the member with this number, or raise a not-found error."""
+    party_id = next((row.id for row in app.overview.rows() if row.number == number), None)
+    if party_id is None:
+        raise NotFoundError(N_("No member has the number “{number}”: look at “members list”."), number=number)
+    return party_id

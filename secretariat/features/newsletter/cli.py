@@ -10,7 +10,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_time
-from secretariat.features.dues.cli.letters import send_letters
+from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.commands import SaveTender
 

@@ -11,7 +11,7 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.cli.dues import find_member_id
+from secretariat.features.members.cli import find_member_id
 from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, TaskTerm
 
 

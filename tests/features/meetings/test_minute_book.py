@@ -10,6 +10,7 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock
 from secretariat.db.change_journal import journal_change
 from secretariat.db.errors import UndoConflictError
@@ -240,12 +241,12 @@ def test_any_change_of_what_is_sealed_is_found_and_named(
 ) -> None:
     meeting = sealed(app, clock)
     app.minute_book.add_erratum(meeting, "Une précision.")
-    assert app.check()["register"] == "ok"
+    assert build_integrity_report(app)["register"] == "ok"
     change(app, statement)
     broken = app.minute_book.verify()
     assert broken is not None
     assert message.replace("'", "’") in str(broken).replace("\u00a0", " ")
-    report = app.check()
+    report = build_integrity_report(app)
     assert report["register"] == str(broken)
 
 
@@ -300,7 +301,7 @@ def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Applicatio
 def test_an_empty_register_holds_and_prints(app: Application, clock: FixedClock) -> None:
     held(app, clock)
     assert app.minute_book.verify() is None
-    assert app.check()["register_sealed"] == 0
+    assert build_integrity_report(app)["register_sealed"] == 0
     assert app.minute_book.print_minute_book(io.BytesIO()) == 1
 
 

@@ -10,6 +10,7 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import attachment
@@ -68,7 +69,11 @@ def without_the_banks_file(app: Application) -> None:
 
 
 def figures(app: Application, sample: PrivacySample) -> object:
-    return app.check(), app.accounting.accounts(YEAR).figures, app.events.detail(sample.event).row.counts
+    return (
+        build_integrity_report(app),
+        app.accounting.accounts(YEAR).figures,
+        app.events.detail(sample.event).row.counts,
+    )
 
 
 def test_nothing_holds_what_was_erased_and_the_locked_accounts_hold(app: Application, sample: PrivacySample) -> None:
@@ -279,9 +284,9 @@ def test_an_editor_that_was_open_does_not_write_her_back(app: Application, sampl
 def test_sealed_minutes_keep_the_names_and_still_hold(demonstration: Path, tmp_path: Path) -> None:
     app = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat")))
     gone = [person.id for person in app.privacy.people() if person.tie is RetentionCategory.CONTACT]
-    before = app.check()
+    before = build_integrity_report(app)
     assert any("réunion" in reason for reason in app.privacy.plan_erasure(gone).by_law)
     app.anonymise(gone, with_documents=True)
-    assert app.check() == before
+    assert build_integrity_report(app) == before
     assert (before["register"], before["register_sealed"] > 0) == ("ok", True)
     app.close_without_backup()

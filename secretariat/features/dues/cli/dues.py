@@ -16,6 +16,7 @@ from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, Ca
 from secretariat.features.dues.rows import DueRow, format_due_status
 from secretariat.features.dues.rules import ZERO, DueLineKind, PaymentMethod, split_payment
 from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -233,14 +234,6 @@ def agree_instalments(context: CommandContext, arguments: Any) -> None:
         )
     app.dues.agree_instalments(AgreeInstalments(id=row.id, version=row.version, parts=tuple(parts)))
     _echo_due(app, arguments.reference)
-
-
-def find_member_id(app: Application, number: str) -> int:
-    """Return the party id of the member with this number, or raise a not-found error."""
-    party_id = next((row.id for row in app.overview.rows() if row.number == number), None)
-    if party_id is None:
-        raise NotFoundError(N_("No member has the number “{number}”: look at “members list”."), number=number)
-    return party_id
 
 
 def find_due_by_reference(app: Application, reference: str) -> DueRow:

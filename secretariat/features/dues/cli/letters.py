@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path, parse_year_argument
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.file_names import find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:
-    from secretariat.application import Application
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.rows import Addressee
 
@@ -101,44 +98,6 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
             echo_error(
                 _("Not written to: {name} ({reason})", name=addressee.name, reason=_format_exclusion_reason(addressee))
             )
-
-
-def send_letters(
-    app: Application,
-    letters: Correspondence,
-    recipients: Sequence[Addressee],
-    enclosure_keys: Sequence[str],
-    target: Path | None,
-) -> str:
-    """Queue e-mails and print letters according to each recipient's channel, and return a status message.
-
-    E-mails use this workstation's first mail account. Without an account they are written as drafts, in a folder beside
-    ``target`` or in the working directory.
-    """
-    sender = next((account.address for account in app.accounts()), "")
-    channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
-    count = sum(addressee.channel is Channel.EMAIL for addressee in recipients)
-    pdf_path = target if count < len(recipients) else None
-    mailing_id = app.queue_mailing(
-        letters,
-        channels,
-        enclosures=enclosure_keys,
-        sender=sender,
-        letters_to=pdf_path,
-        held_s=0,
-        progress=ConsoleProgress(),
-    )
-    if sender or not count:
-        waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
-        return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
-    folder = find_unused_path((target.parent if target else Path.cwd()) / safe_file_name(letters.mailing_title))
-    app.write_drafts(mailing_id, folder)
-    return ngettext(
-        "{count} e-mail to send with your mail program: {folder}",
-        "{count} e-mails to send with your mail program: {folder}",
-        count,
-        folder=folder,
-    )
 
 
 def _serialize_addressee(addressee: Addressee) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
-from secretariat.features.dues.cli.dues import find_due_by_reference, find_member_id
+from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.dues.commands import (
     AllocatePaymentCredit,
     AssignPayment,
@@ -21,6 +21,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import PaymentReversal, split_payment
+from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
     from secretariat.application import Application

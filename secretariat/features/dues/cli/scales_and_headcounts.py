@@ -17,11 +17,11 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.cli.dues import find_member_id
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts, SaveScale, SimulateScale
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_bracket
+from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
     from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow

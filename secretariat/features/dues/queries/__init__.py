@@ -22,4 +22,4 @@ from secretariat.features.dues.queries.payments_and_credits import (
     load_payment_draft,
     load_payment_rows,
 )
-from secretariat.features.dues.queries.scales import has_amounts, load_scale_detail, load_scale_rows
+from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows

@@ -129,3 +129,12 @@ class PaymentBatchDetail:
     banks: tuple[str, ...]
     currency: str
     on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnpaidTicket:
+    """Hold the amount ``left`` to pay for a place at an event, and a sentence that says who owes it."""
+
+    event_id: int
+    left: Decimal
+    description: str

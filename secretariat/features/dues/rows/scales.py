@@ -66,3 +66,23 @@ class ForecastDetail:
     def collection_rates(self) -> tuple[Decimal, ...]:
         """Return the fraction of called dues that was collected in each past year."""
         return tuple(year.received / year.called for year in self.past)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyResolution:
+    """Hold a general assembly's resolution and the assembly's date."""
+
+    id: int
+    number: int
+    title: str
+    is_decided: bool
+    is_adopted: bool
+    held_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyVotes:
+    """Hold the resolutions that may adopt a scale, newest meeting first, and the next assembly's date."""
+
+    resolutions: tuple[AssemblyResolution, ...] = ()
+    next_on: date | None = None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from itertools import chain
 from typing import Any
 
@@ -16,6 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_association_detail, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
+from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment
 from secretariat.features.dues.queries import deposit_slips_and_batches
 from secretariat.features.dues.queries.balance_sql import is_allocation_held
@@ -30,6 +32,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PayerAccount,
     PaymentBatchDetail,
     UndepositedCheques,
+    UnpaidTicket,
 )
 from secretariat.features.dues.rules import ZERO, PaymentReversal
 from secretariat.features.dues.service.duplicate_payments import get_payer_name
@@ -51,6 +54,12 @@ class DepositSlipFinalError(UserError):
 
 class DepositSlipActions(PaymentActions):
     """Manage payment batches and deposit slips."""
+
+    def ticket_money(self) -> tuple[dict[int, Sequence[UnpaidTicket]], list[Decimal]]:
+        """Return the unpaid event tickets by party id, and the amounts of the ticket cheques still to be banked."""
+        with self._store.read() as unit:
+            unpaid = {id_: tickets for load in UNPAID_TICKETS.all() for id_, tickets in load(unit.session).items()}
+            return unpaid, [amount for load in UNBANKED_TICKET_CHEQUES.all() for amount in load(unit.session)]
 
     def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
         """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -28,18 +28,10 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_sc
 from secretariat.features.dues.service.campaigns import build_late_call_terms, insert_planned_dues
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.text import format_payment_method
+from secretariat.features.members.hookspecs import LinePaymentsPreview
 from secretariat.features.members.importing.apply_import import build_category_finder
 from secretariat.features.members.importing.rows import Difference
 from secretariat.formats.table_reader import ParsedTable
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LinePaymentsPreview:
-    """Hold the payments and warnings that one imported line yields; ``columns`` are fully used by them."""
-
-    columns: tuple[int, ...] = ()
-    payments: tuple[Difference, ...] = ()
-    warnings: tuple[str, ...] = ()
 
 
 class DuesPaymentImporter:

@@ -11,10 +11,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
+from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.income_forecast import load_forecast_detail
 from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rows.scales import ForecastDetail
+from secretariat.features.dues.rows.scales import AssemblyVotes, ForecastDetail
 
 
 class ScaleInUseError(UserError):
@@ -25,6 +26,11 @@ class ScaleActions(BaseService):
     """Manage the dues scales, which give amounts by category and headcount from a date on."""
 
     scale_detail = query_method(queries.load_scale_detail)
+
+    def assembly_votes(self) -> AssemblyVotes:
+        """Return the general assemblies' resolutions and the date of the next assembly."""
+        with self._store.read() as unit:
+            return next((load(unit.session, self._today(unit)) for load in ASSEMBLY_VOTES.all()), AssemblyVotes())
 
     def simulate_scale(self, command: SimulateScale) -> ForecastDetail:
         """Forecast the income of a scale and its effect on each current member, without saving."""

@@ -10,11 +10,10 @@ from uuid import uuid4
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine, UnpaidTicket
 from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache, PayerChoice, format_no_dues_reason
 from secretariat.features.dues.ui.shared.member_search_field import format_payer_label
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
 
 FieldHint = tuple[str, str]
 """The (state, text) shown under a field."""
@@ -54,7 +53,7 @@ class BatchEntry:
             else ZERO
         )
 
-    def find_unpaid_ticket(self, cache: PayerCache) -> RegistrationBalanceRow | None:
+    def find_unpaid_ticket(self, cache: PayerCache) -> UnpaidTicket | None:
         """Return an unpaid event ticket that this payment may be for; None if the amount fits the dues."""
         tickets, account = cache.unpaid_tickets.get(self.party_id or 0, ()), cache.get_account(self.party_id)
         if account.dues and self.own_amount in (account.expected_amount, account.remaining):

@@ -22,6 +22,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PayerAccount,
     PaymentBatchDetail,
     PaymentBatchLine,
+    UnpaidTicket,
 )
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.batch_payment_form_state import BatchEntry, build_correction_entry
@@ -31,7 +32,6 @@ from secretariat.features.dues.ui.payment_batch_columns import batch_columns, nu
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -79,7 +79,7 @@ class PaymentBatchView(QWidget):
         self._tickets_query = LiveQuery(
             self,
             context,
-            lambda app: (app.tickets.unpaid_registrations(), app.tickets.cheques_unseen()),
+            lambda app: app.dues.ticket_money(),
             self._on_tickets_loaded,
         )
 
@@ -160,9 +160,7 @@ class PaymentBatchView(QWidget):
         self._cache.payers = payers
         self.row.name.update_suggestions()
 
-    def _on_tickets_loaded(
-        self, loaded: tuple[Mapping[int, Sequence[RegistrationBalanceRow]], Sequence[Decimal]]
-    ) -> None:
+    def _on_tickets_loaded(self, loaded: tuple[Mapping[int, Sequence[UnpaidTicket]], Sequence[Decimal]]) -> None:
         self._cache.unpaid_tickets, self.total.ticket_cheques = loaded
         self.row.update_hints()
         self._update_totals()

@@ -25,7 +25,6 @@ from secretariat.features.dues.ui.payment_batch_optional_fields import (
 )
 from secretariat.features.dues.ui.payment_batch_payer_field import BatchPayerEdit, PayerCache
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
-from secretariat.features.events.letter_templates import format_ticket_balance
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
@@ -219,7 +218,7 @@ class BatchEntryRow(CardPanel):
         self.fields[self.name].set_state(*get_member_hint(cache, entry.payer, entry.own_amount))
         self.fields[self.amount].set_state(*entry.get_amount_hint(cache))
         advice = "" if self._is_narrow else _("The money of a place is noted in its event, not here.")
-        self.ticket_warning.set_result("warn", format_ticket_balance(ticket) if ticket else "", advice)
+        self.ticket_warning.set_result("warn", ticket.description if ticket else "", advice)
         self.fields[self.number].set_state("")
         self.fields[self.bank].set_state(*entry.get_bank_hint(cache))
         self.later.field.set_state("")

@@ -21,10 +21,9 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows import PayerRow
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, UnpaidTicket
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row
@@ -42,7 +41,7 @@ class PayerCache:
     payers: Sequence[PayerRow] = ()
     accounts: Mapping[int, PayerAccount] | None = None
     currency: str = "EUR"
-    unpaid_tickets: Mapping[int, Sequence[RegistrationBalanceRow]] = field(default_factory=dict)  # by party id
+    unpaid_tickets: Mapping[int, Sequence[UnpaidTicket]] = field(default_factory=dict)  # by party id
 
     def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
         """Return a query that reloads only the payers affected by a few payments; None for a full reload."""

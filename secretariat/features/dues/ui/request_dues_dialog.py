@@ -17,10 +17,10 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.progress import Progress
 from secretariat.features.dues.commands import CallDues, CallMissingDues
 from secretariat.features.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.scales import AssemblyVotes
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
 from secretariat.features.dues.ui.scale_adoption_status import format_unvoted_scale_warning
-from secretariat.features.member_directory.rows import AssemblyVotes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -290,7 +290,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         )
         self._update_early_call_note()
         form.changed.connect(lambda _key: self._update_vote_warning(self._votes))
-        self._live = LiveQuery(self, context, lambda app: app.overview.assembly_votes(), self._update_vote_warning)
+        self._live = LiveQuery(self, context, lambda app: app.dues.assembly_votes(), self._update_vote_warning)
 
     def _update_vote_warning(self, votes: AssemblyVotes) -> None:
         self._votes, scale_id = votes, self.form.values()["scale_id"]

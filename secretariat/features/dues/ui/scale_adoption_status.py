@@ -11,8 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.features.dues.commands import LinkScaleResolution
 from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.member_directory.rows import AssemblyResolution, AssemblyVotes
+from secretariat.features.dues.rows.scales import AssemblyResolution, AssemblyVotes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -21,7 +20,6 @@ from secretariat.ui.widgets.basic_controls import Pill, button, row
 
 _MAX_RESOLUTIONS = 30
 _MAX_VOTE_DELAY = timedelta(days=183)  # assemblies often vote the scale of a year that has begun
-_UNDECIDED = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
 class ScaleAdoptionStatus(QWidget):
@@ -38,7 +36,7 @@ class ScaleAdoptionStatus(QWidget):
             _("Vote…"), "link", on=self._show_menu, compact=True, tip=_("Choose the resolution that votes it")
         )
         self.setLayout(row(self.pill, self.choose, spacing=2))
-        self._live = LiveQuery(self, context, lambda app: app.overview.assembly_votes(), self._on_votes_loaded)
+        self._live = LiveQuery(self, context, lambda app: app.dues.assembly_votes(), self._on_votes_loaded)
 
     def show_scale(self, scale: ScaleRow | None, effective_on: date | None, *, is_changed: bool) -> None:
         """Show the vote status of a saved scale, or of a new one (None).
@@ -53,7 +51,7 @@ class ScaleAdoptionStatus(QWidget):
         """Return the resolution linked to the scale; None if the scale was edited after the vote."""
         resolution_id = self._scale.resolution_id if self._scale is not None else None
         linked = next((candidate for candidate in self._votes.resolutions if candidate.id == resolution_id), None)
-        return None if linked is not None and self._is_changed and linked.state not in _UNDECIDED else linked
+        return None if linked is not None and self._is_changed and linked.is_decided else linked
 
     def _on_votes_loaded(self, votes: AssemblyVotes) -> None:
         self._votes = votes
@@ -65,9 +63,9 @@ class ScaleAdoptionStatus(QWidget):
             next_on = _guess_vote_date(scale, self._effective_on, self._votes)
             text = _("To be voted on {day}", day=format_date(next_on)) if next_on else ""
             self.pill.set_state(text, "info", "wait")
-        elif linked.state in _UNDECIDED:
+        elif not linked.is_decided:
             self.pill.set_state(_("To be voted on {day}", day=format_date(linked.held_on)), "info", "wait")
-        elif linked.state is ResolutionState.ADOPTED:
+        elif linked.is_adopted:
             text = _("Voted on {day}, no. {number}", day=format_date(linked.held_on), number=linked.number)
             self.pill.set_state(text, "ok", "done")
         else:
@@ -102,9 +100,9 @@ def format_unvoted_scale_warning(scale: ScaleRow, votes: AssemblyVotes) -> str:
     """Return a warning if a dues scale awaits its vote or was rejected; otherwise an empty string."""
     linked = next((candidate for candidate in votes.resolutions if candidate.id == scale.resolution_id), None)
     day = _guess_vote_date(scale, scale.effective_on, votes) if linked is None else linked.held_on
-    if day is None or (linked is not None and linked.state is ResolutionState.ADOPTED):
+    if day is None or (linked is not None and linked.is_adopted):
         return ""
-    if linked is not None and linked.state not in _UNDECIDED:
+    if linked is not None and linked.is_decided:
         return _("The assembly of {day} did not adopt this scale.", day=format_date(day))
     return _(
         "This scale is not voted yet: the assembly meets on {day}. Once called, its amounts no longer change.",

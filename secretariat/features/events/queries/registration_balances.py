@@ -12,10 +12,11 @@ from sqlalchemy.orm import Session
 from secretariat.features.accounting.models import BankMatch
 from secretariat.features.accounting.rows import PeriodTicketRow
 from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.queries.ticket_prices_and_payments import load_registration_payments
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow, format_ticket_balance
 from secretariat.features.events.rules import CHARGED_STATES, EventState
 from secretariat.features.events.rules.ticket_prices_and_balances import (
     ZERO,
@@ -102,14 +103,20 @@ def load_registrations_to_refund(session: Session) -> tuple[RegistrationBalanceR
     )
 
 
-def load_unpaid_registrations(session: Session) -> dict[int, list[RegistrationBalanceRow]]:
+def load_unpaid_tickets(session: Session) -> dict[int, list[UnpaidTicket]]:
     """Load the registrations with an amount left to pay, by person and by organisation id."""
-    unpaid: dict[int, list[RegistrationBalanceRow]] = {}
+    unpaid: dict[int, list[UnpaidTicket]] = {}
     for registration in load_registration_balances(
         session, Registration.price > ZERO, Registration.state.in_(CHARGED_STATES)
     ):
         for party_id in registration.party_ids if registration.left > 0 else ():
-            unpaid.setdefault(party_id, []).append(registration)
+            unpaid.setdefault(party_id, []).append(
+                UnpaidTicket(
+                    event_id=registration.event_id,
+                    left=registration.left,
+                    description=format_ticket_balance(registration),
+                )
+            )
     return unpaid
 
 

@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 from secretariat.features.events.rules.ticket_prices_and_balances import ZERO, TicketPaymentEntry
 
 
@@ -51,3 +53,15 @@ def group_ticket_payments(
         )
         for parts in groups.values()
     ]
+
+
+def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
+    """Format the amount owed or to refund on a registration, naming the person and the event."""
+    values = {
+        "amount": format_money(abs(registration.left), registration.currency),
+        "name": registration.name,
+        "title": registration.title,
+    }
+    if registration.left > 0:
+        return _("{name} owes {amount} for “{title}”", **values)
+    return _("{amount} to give back to {name} for “{title}”", **values)

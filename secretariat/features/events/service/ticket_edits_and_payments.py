@@ -57,8 +57,6 @@ class TicketsService(ParticipantImportActions):
 
     late_pay_as_guests = query_method(late_pay_as_guests)
     refunds_due = query_method(registration_balances.load_registrations_to_refund)
-    unpaid_registrations = query_method(registration_balances.load_unpaid_registrations)
-    cheques_unseen = query_method(registration_balances.load_unbanked_ticket_cheques)
 
     def edit_registration(self, command: EditRegistration) -> None:
         """Correct the holder and price of a registration; a changed name is matched again.

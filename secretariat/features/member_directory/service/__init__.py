@@ -12,15 +12,8 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.member_directory import member_export, queries
 from secretariat.features.member_directory.member_export import ExportColumn
 from secretariat.features.member_directory.queries import member_inspector_data
-from secretariat.features.member_directory.queries.dues_scale_resolutions import load_assembly_votes
 from secretariat.features.member_directory.queries.member_change_history import describe_party_changes
-from secretariat.features.member_directory.rows import (
-    AssemblyVotes,
-    FullMemberRecord,
-    MemberOverview,
-    MemberRow,
-    MembershipCounts,
-)
+from secretariat.features.member_directory.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 R = TypeVar("R")
 
@@ -54,11 +47,6 @@ class MemberOverviewService(BaseService):
         """Return the key figures: active members, the jobs that they represent, and départements."""
         with self._store.read() as unit:
             return queries.load_member_counts(unit.session, on or self._today(unit))
-
-    def assembly_votes(self) -> AssemblyVotes:
-        """Return the general assemblies' resolutions and the date of the next assembly."""
-        with self._store.read() as unit:
-            return load_assembly_votes(unit.session, self._today(unit))
 
     def export_members(
         self, target: Path, search: str = "", progress: Progress | None = None, only: Collection[int] | None = None

@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.prepaid_members import load_prepaid_members
 from secretariat.features.member_directory.member_display_status import MemberStatus
 from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
 from secretariat.features.members.membership_card_pdf import write_cards
@@ -74,7 +75,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         def read(
             _progress: Progress,
         ) -> tuple[CardsDraft, set[int], str, tuple[MembershipPeriod, frozenset[int] | None] | None]:
-            next_year = app.paid_ahead()
+            next_year = load_prepaid_members(app)
             ids: Collection[int] | None = selected_ids
             if year is not None and next_year is not None and next_year[1] is not None:
                 ids = next_year[1] if selected_ids is None else next_year[1] & set(selected_ids)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -21,6 +21,7 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
+from secretariat.features.members.hookspecs import LISTED_PAYMENTS, LinePaymentsPreview
 from secretariat.features.members.importing.absent_and_deleted_members import (
     flag_deleted_members,
     format_absent_members_note,
@@ -96,10 +97,6 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     REGISTRY_ID,
     list_fields_tagged,
 )
-from secretariat.formats.table_reader import ParsedTable
-
-DuesReader = Callable[[Session, ParsedTable, Sequence[str], date], Any]
-"""Factory of the dues feature's object that compares a file's dues columns with the dues called here."""
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 
@@ -115,7 +112,6 @@ class MemberImporter:
         mapping: MemberColumnMapping,
         choices: Dictionary[int, MemberImportAction],
         progress: Progress | None,
-        dues: DuesReader,
         takes_doubtful: bool,
     ) -> None:
         self._today, self._takes_doubtful = today, takes_doubtful and not source.was_imported
@@ -161,7 +157,8 @@ class MemberImporter:
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        self._dues = dues(unit.session, source.table, mapping.keys, today)
+        readers = LISTED_PAYMENTS.all() if KEPT_AS_EXTRA in mapping.keys else ()  # payments are in extra columns
+        self._dues = next((read(unit.session, source.table, mapping.keys, today) for read in readers), None)
         self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
         self._settled = self._compare_dues()
         for index, first in self._repeats.items():
@@ -277,7 +274,7 @@ class MemberImporter:
                 del draft.values["number"]
                 draft.add_warning(_("The number {number} is taken: the member gets another one.", number=number))
 
-    def _compare_dues(self) -> dict[int, Any]:
+    def _compare_dues(self) -> dict[int, LinePaymentsPreview]:
         """Return the dues results by draft index. Cells that become payments are removed from the extra values."""
         table = self._source.table
         if not self._dues:
@@ -458,6 +455,7 @@ class MemberImporter:
 
     def _record_dues(self, unit: WriteUnit, parties: dict[int, int]) -> None:
         """Record the payments. Cells that cannot become one are kept on the record as written."""
+        assert self._dues is not None
         unrecorded = self._dues.record(unit, parties, self._source.file_name)
         self.payments = self._dues.recorded
         table = self._source.table

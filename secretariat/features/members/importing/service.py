@@ -22,7 +22,7 @@ from secretariat.features.members.importing.column_mapping import MemberColumnMa
 from secretariat.features.members.importing.exact_matching import MERGED_LINES_KEY
 from secretariat.features.members.importing.helloasso_orders_to_members import convert_orders_to_members
 from secretariat.features.members.importing.imported_value_hashes import IMPORTED_HASHES_KEY
-from secretariat.features.members.importing.importer import DuesReader, MemberImporter
+from secretariat.features.members.importing.importer import MemberImporter
 from secretariat.features.members.importing.rows import (
     ImportMembers,
     ImportReport,
@@ -41,9 +41,9 @@ _MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported ag
 class MemberImportService:
     """Read files of members and import them atomically, as one step."""
 
-    def __init__(self, store: Store, *, dues: DuesReader, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:
+    def __init__(self, store: Store, *, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:
         self._store = store
-        self._dues, self._are_of_tickets = dues, are_of_tickets
+        self._are_of_tickets = are_of_tickets
 
     @pause_gc()
     def read_source(
@@ -120,9 +120,7 @@ class MemberImportService:
         """
         with self._store.read() as unit:
             mapping = mapping or source.mapping
-            importer = MemberImporter(
-                unit, self._today(unit), source, mapping, choices or {}, progress, self._dues, takes_doubtful
-            )
+            importer = MemberImporter(unit, self._today(unit), source, mapping, choices or {}, progress, takes_doubtful)
             return importer.build_report(is_written=False)
 
     @pause_gc()
@@ -138,7 +136,6 @@ class MemberImportService:
                 command.mapping,
                 command.choices,
                 progress,
-                self._dues,
                 command.takes_doubtful,
             )
             report = importer.build_report(is_written=True)

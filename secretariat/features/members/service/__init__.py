@@ -24,6 +24,7 @@ from secretariat.features.members.commands import (
     Readmit,
     SetHeadcount,
 )
+from secretariat.features.members.hookspecs import WRITE_OFF_DEBTS
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
@@ -64,7 +65,7 @@ _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 class MembersService(ContactActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions):
     """Add, edit and end members, their contacts, categories, colleges and domains of competence.
 
-    ``cancel_dues`` cancels a party's unpaid dues on a date for a reason; ``add_tasks`` creates tasks for a party.
+    ``add_tasks`` creates tasks for a party.
     """
 
     categories = query_method(queries.load_categories)
@@ -77,11 +78,10 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
         self,
         store: Store,
         *,
-        cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_args: None,
         add_tasks: Callable[[WriteUnit, int, Tasks], None] = lambda *_args: None,
     ) -> None:
         super().__init__(store)
-        self._cancel_dues, self._add_tasks = cancel_dues, add_tasks
+        self._add_tasks = add_tasks
 
     def member(self, party_id: int, on: date | None = None) -> MemberDetail:
         """Return a member's full record, with contact roles as of ``on`` (default: today)."""
@@ -186,7 +186,8 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
                 unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
             )
             if command.cancels_dues and command.state in ENDED:
-                self._cancel_dues(unit, party.id, today, command.reason or _(command.state.label))
+                for write_off in WRITE_OFF_DEBTS.all():
+                    write_off(unit, party.id, today, command.reason or _(command.state.label))
 
     def apply_scheduled_states(self) -> int:
         """Apply the scheduled membership state changes whose date has come, and return their number."""

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import io
+import sys
 from collections.abc import Callable
 from datetime import date
 from pathlib import Path
@@ -16,6 +17,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.features.dues.commands import CallDues, RecordPayment
+from secretariat.features.dues.prepaid_members import load_prepaid_members
 from secretariat.features.member_directory.member_display_status import MemberStatus
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
@@ -79,7 +81,9 @@ def test_the_cards_of_next_year_are_printed_before_its_dues_are_called(
     assert page.context.app is not None
     app = page.context.app
     coming = app.association.period(date(app.association.period().year + 1, 1, 1))
-    monkeypatch.setattr(app, "paid_ahead", lambda: (coming, None))
+    monkeypatch.setattr(
+        sys.modules[MembershipCardsDialog.__module__], "load_prepaid_members", lambda _app: (coming, None)
+    )
     dialog = MembershipCardsDialog(page, page.context).begin()
     settle(page, qtbot)
     assert dialog.draft is not None
@@ -99,7 +103,7 @@ def test_the_cards_of_next_year_are_printed_for_those_who_have_paid_it(page: Mem
     assert page.context.app is not None
     app = page.context.app
     today, coming = app.clock.today(str(app.zone)), app.association.period().year + 1
-    if app.paid_ahead() == (app.association.period(date(coming, 1, 1)), None):
+    if load_prepaid_members(app) == (app.association.period(date(coming, 1, 1)), None):
         plan = app.dues.campaign_draft(coming)
         app.dues.call_dues(
             CallDues(
