@@ -26,7 +26,7 @@ def start_to_list(file: str) -> float:
 def start_to_home(file: str) -> float:
     def scenario(window: MainWindow) -> float:
         wait_until_open(window)
-        wait_until(window.page("home").today.visible_items)  # all cards of the page are filled together
+        wait_until(window.page("home").today.visible_items)  # this card is filled last
         flush_painting()
         return time.perf_counter()
 

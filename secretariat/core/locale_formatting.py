@@ -253,3 +253,8 @@ def format_hours(minutes: int) -> str:
     if minutes % 60:
         return format_duration(minutes)
     return ngettext("{figure} hour", "{figure} hours", minutes // 60, figure=format_number(minutes // 60))
+
+
+def join_details(*parts: str | None) -> str:
+    """Join the non-empty parts with « · »."""
+    return " · ".join(filter(None, parts))

@@ -72,6 +72,11 @@ class LiveQuery(QObject):
         self._read, self._show, self._on_refused = read, show, on_refused
         self.reload()
 
+    @property
+    def is_loading(self) -> bool:
+        """Return whether the query is queued or running."""
+        return self._job is not None
+
     def clear(self) -> None:
         """Remove the query and discard any pending result."""
         self._read, self._is_stale = None, False

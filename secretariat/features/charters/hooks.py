@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,6 +12,7 @@ from secretariat.core.routes import ChartersRoute
 from secretariat.features.charters import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
@@ -21,6 +23,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
@@ -82,3 +85,11 @@ PAGES.add(
     PageSpec(key="pledges", tab=Tab.NETWORK, label=N_("Charters"), routes=(ChartersRoute,), load=_load_page),
     order=30,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=71)
+def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.charters.dashboard import iter_lobbying_todos
+    from secretariat.features.charters.service import ChartersService
+
+    return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())

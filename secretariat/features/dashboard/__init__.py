@@ -2,18 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(
-    package=__name__,
-    depends_on=(
-        "association",
-        "committees",
-        "dues",
-        "events",
-        "mail",
-        "meetings",
-        "member_directory",
-        "members",
-        "privacy",
-        "tasks",
-    ),
-)
+FEATURE = Feature(package=__name__, depends_on=("tasks",))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +13,7 @@ from secretariat.features.association.hookspecs import HAS_AMOUNTS
 from secretariat.features.dues import FEATURE
 from secretariat.features.members.hookspecs import LISTED_PAYMENTS, WRITE_OFF_DEBTS, ListedPayments
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -157,3 +158,33 @@ PAGES.add(
 PAGES.add(
     FEATURE, PageSpec(key="scale", tab=Tab.DUES, label=N_("Fees"), routes=(DuesScalesRoute,), load=_load_page), order=40
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=20)
+def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.dues.dashboard import iter_debt_todos
+
+    return iter_debt_todos(app.dues.debts_detail(now.date()))
+
+
+@TODO_ITEMS.implement(FEATURE, order=21)
+def _load_campaign_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.dues.dashboard import load_campaign_todos
+
+    return load_campaign_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=23)
+def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.dues.dashboard import iter_cheque_todos
+
+    return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
+
+
+def _load_dues_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.dues.dashboard import build_dues_figure
+
+    return build_dues_figure(app.dues.campaign_detail(None, now.date()))
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -14,6 +15,15 @@ from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DET
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
+    UPCOMING_DATES,
+    KeyFigure,
+    KeyFigureSource,
+    TodoItem,
+    UpcomingDate,
+)
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -24,6 +34,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -135,3 +146,36 @@ SETTINGS_SECTIONS.add(
     ),
     order=70,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=24)
+def _load_refund_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.events.dashboard import iter_refund_todos
+
+    return iter_refund_todos(app.tickets.refunds_due(), now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=40)
+def _load_event_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.events.dashboard import iter_event_todos
+
+    today = now.date()
+    return iter_event_todos(app.events.rows(today, today + timedelta(weeks=1)), today)
+
+
+@UPCOMING_DATES.implement(FEATURE, order=20)
+def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
+    from secretariat.features.events.dashboard import iter_event_dates
+
+    today = now.date()
+    last_year = today.year + 1 if today.month == 12 else today.year
+    return iter_event_dates(app.events.rows(today, date(last_year, 12, 31)), today)
+
+
+def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.events.dashboard import build_events_figure
+
+    return build_events_figure(app.events.year_rows(now.year), now.date())
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure), order=30)

@@ -20,6 +20,7 @@ from secretariat.features.grants.commands import (
 )
 from secretariat.features.grants.rules import ExpenseCategory, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
+from secretariat.features.grants.service import GrantsService
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
     "Animation de la filière",
@@ -74,14 +75,14 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
     builder.record_steps(firms, last_year, 20_000, 20_000, sent_on)
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {last_year}-118")
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {last_year}")
-    renewed_main, elapsed_days = services.grants.renew_grant(main), today.timetuple().tm_yday - 1
+    renewed_main, elapsed_days = services.service(GrantsService).renew_grant(main), today.timetuple().tm_yday - 1
     renewed = [
         builder.create_application(*request, today.year)
         for request in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000))
         if is_full_demo
     ]
     for cost, (_label, _nature, paid, *parts) in zip(
-        services.grants.detail(renewed_main).costs, _EXPENSES, strict=True
+        services.service(GrantsService).detail(renewed_main).costs, _EXPENSES, strict=True
     ):
         builder.save_expense(
             cost.label,
@@ -98,7 +99,7 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
     builder.record_steps(
         renewed_main, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096"
     )
-    if services.grants.detail(renewed_main).row.step(GrantStepKind.CONVENTION).done_on:
+    if services.service(GrantsService).detail(renewed_main).row.step(GrantStepKind.CONVENTION).done_on:
         builder.attach_placeholder(
             renewed_main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {today.year}-096"
         )
@@ -114,8 +115,8 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
         builder.save_expense(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.STATUTES, "Statuts")
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, f"Budget {today.year}")
-    services.grants.save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
-    services.grants.set_step_dates(
+    services.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
+    services.service(GrantsService).set_step_dates(
         SetGrantStepDates(subsidy_id=green, kind=GrantStepKind.REQUEST, due_on=today + timedelta(days=75))
     )
     if is_full_demo:
@@ -130,7 +131,12 @@ class _DemoGrantBuilder:
     """Create demo grants from amounts in euros; one euro is ``units`` of the association's currency."""
 
     def __init__(self, services: Any, today: date, units: int) -> None:
-        self._services, self._service, self._today, self._units = services, services.grants, today, Decimal(units)
+        self._services, self._service, self._today, self._units = (
+            services,
+            services.service(GrantsService),
+            today,
+            Decimal(units),
+        )
 
     def create_application(self, funder: str, action: str, asked: int, year: int) -> int:
         """Create a grant application and return its id."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,6 +12,7 @@ from secretariat.core.routes import GrantsRoute
 from secretariat.features.grants import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -103,3 +105,11 @@ PAGES.add(
     ),
     order=80,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=25)
+def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.grants.dashboard import iter_grant_todos
+    from secretariat.features.grants.service import GrantsService
+
+    return iter_grant_todos(app.service(GrantsService).deadlines(), now.date())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -10,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.features.mail import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import (
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
 
     from PySide6.QtWidgets import QWidget
 
+    from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
@@ -143,3 +146,10 @@ def _import_email(context: UiContext, file: Path) -> None:
 
 DIALOGS.add(FEATURE, DialogSpec(MailAccountRoute, _open_account))
 FILE_OPENERS.add(FEATURE, FileOpener((".eml", ".msg"), _import_email))
+
+
+@TODO_ITEMS.implement(FEATURE, order=31)
+def _load_mailing_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.mail.dashboard import iter_mailing_todos
+
+    return iter_mailing_todos(app.outbox.mailings(), now)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -19,6 +19,15 @@ from secretariat.core.routes import (
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
+    UPCOMING_DATES,
+    KeyFigure,
+    KeyFigureSource,
+    TodoItem,
+    UpcomingDate,
+)
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -41,6 +50,7 @@ if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
@@ -277,3 +287,47 @@ MENU_ENTRIES.add(
     ),
     order=20,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=10)
+def _load_meeting_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.meetings.dashboard import load_meeting_todos
+
+    return load_meeting_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=50)
+def _load_minutes_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.meetings.dashboard import iter_minutes_todos
+
+    return iter_minutes_todos(app.meetings.meetings(), now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=53)
+def _load_prefecture_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.meetings.dashboard import load_prefecture_todos
+
+    return load_prefecture_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=72)
+def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.meetings.dashboard import iter_statutes_todos
+
+    return iter_statutes_todos(len(app.statutes.interview().unanswered_keys()))
+
+
+@UPCOMING_DATES.implement(FEATURE, order=10)
+def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
+    from secretariat.features.meetings.dashboard import iter_meeting_dates
+
+    return iter_meeting_dates(app.meetings.meetings(), now.date())
+
+
+def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.meetings.dashboard import load_assembly_figure
+
+    return load_assembly_figure(app, now.date())
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)

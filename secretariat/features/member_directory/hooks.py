@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import MembersImportRoute, MembersRoute
 from secretariat.features.member_directory import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
 
@@ -16,6 +19,7 @@ if TYPE_CHECKING:
 
     from PySide6.QtWidgets import QWidget
 
+    from secretariat.application import Application
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -67,3 +71,26 @@ MENU_ENTRIES.add(
     ),
     order=10,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=60)
+def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.member_directory.dashboard import iter_member_todos, load_member_figures
+
+    return iter_member_todos(load_member_figures(app, now.date()))
+
+
+@TODO_ITEMS.implement(FEATURE, order=61)
+def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.member_directory.dashboard import iter_duplicate_todos
+
+    return iter_duplicate_todos(app.members.duplicates())
+
+
+def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.member_directory.dashboard import build_members_figure, load_member_figures
+
+    return build_members_figure(load_member_figures(app, now.date()))
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)

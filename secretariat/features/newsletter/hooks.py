@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -10,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import NewsletterRoute
 from secretariat.features.newsletter import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -18,6 +20,7 @@ from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
@@ -66,3 +69,11 @@ PAGES.add(
     PageSpec(key="newsletter", tab=Tab.MAIL, label=N_("Newsletter"), routes=(NewsletterRoute,), load=_load_page),
     order=30,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=30)
+def _load_newsletter_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.newsletter.dashboard import iter_newsletter_todos
+    from secretariat.features.newsletter.service import NewsletterService
+
+    return iter_newsletter_todos(app.service(NewsletterService).find_unsent_issue())

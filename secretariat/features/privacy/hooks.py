@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -10,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
 from secretariat.features.privacy import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -18,6 +20,7 @@ from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
@@ -136,3 +139,10 @@ MENU_ENTRIES.add(
     ),
     order=30,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=70)
+def _load_privacy_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.privacy.dashboard import iter_privacy_todos
+
+    return iter_privacy_todos(app.privacy.reminders(), now.date())

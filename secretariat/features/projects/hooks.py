@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -11,6 +12,7 @@ from secretariat.core.routes import ProjectsRoute
 from secretariat.features.projects import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -19,6 +21,7 @@ from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -88,3 +91,11 @@ PAGES.add(
     PageSpec(key="projects", tab=Tab.NETWORK, label=N_("Projects"), routes=(ProjectsRoute,), load=_load_page),
     order=20,
 )
+
+
+@TODO_ITEMS.implement(FEATURE, order=51)
+def _load_project_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.projects.dashboard import iter_project_todos
+    from secretariat.features.projects.service import ProjectsService
+
+    return iter_project_todos(app.service(ProjectsService).projects(), now.date())

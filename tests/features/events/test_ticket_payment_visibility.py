@@ -7,11 +7,10 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.workstation_settings import Settings
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.dashboard.ui.page import DashboardLoader
+from tests.helpers.dashboard import load_todos
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import listed, pay
 
@@ -26,9 +25,7 @@ def flat(text: str) -> str:
 
 def test_the_first_page_asks_for_a_refund_whatever_its_cause_and_until_it_is_made(app: Application) -> None:
     def asked() -> list[str]:
-        return [
-            flat(line.title) for line in DashboardLoader(app, Settings()).load().lines if line.key.startswith("refund")
-        ]
+        return [flat(line.title) for line in load_todos(app) if line.key.startswith("refund")]
 
     event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
     first, second = (pay(app, row, 90) for row in app.events.registrations(event_id))

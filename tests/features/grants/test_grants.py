@@ -27,8 +27,6 @@ from secretariat.features.bank.rules.match_proposal_types import BankLineShare
 from secretariat.features.bank.service import BankService
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.dashboard.todos import DashboardContext, MemberFigures
-from secretariat.features.dashboard.todos.grant_deadline_todos import iter_grant_todos
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
@@ -38,6 +36,7 @@ from secretariat.features.grants.commands import (
     SaveGrantInstalment,
     SetGrantStepDates,
 )
+from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.queries.grant_details import load_accounts_votes
 from secretariat.features.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
@@ -454,14 +453,7 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
     tones = []
     for month, day in ((4, 30), (5, 1), (5, 30), (5, 31)):
         app.store.clock = FixedClock(now := datetime(2027, month, day, 10, tzinfo=UTC))
-        facts = DashboardContext(
-            now=now,
-            period=app.association.period(),
-            members=MemberFigures(),
-            recipient_counts={},
-            grants=app.service(GrantsService).deadlines(),
-        )
-        tones.append([line.tone for line in iter_grant_todos(facts)])
+        tones.append([line.tone for line in iter_grant_todos(app.service(GrantsService).deadlines(), now.date())])
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
 
 

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from secretariat.features.association.rules import Territory
-from secretariat.features.dashboard.todos.prefecture_declaration_todos import find_pending_declaration
+from secretariat.features.meetings.dashboard import find_pending_declaration
 
 AMENDED = date(2027, 6, 17)
 TERRITORY = next(iter(Territory))

@@ -173,8 +173,8 @@ class Treasurer:
     def reads_home(self) -> list[str]:
         """Return the dues card, then the treasurer's tasks that have figures."""
         page = self.home()
-        card = page.figures.dues
-        summary = f"{texts(card.title, card.figure, card.sentence)} · {page.figures.dues_legend.accessibleName()}"
+        card = page.figures["dues"]
+        summary = f"{texts(card.title, card.figure, card.sentence)} · {card.legend.accessibleName()}"
         lines = (line for line in page.today.visible_items() if line.owner == "treasurer")
         tasks = (f"{line.title} · {line.detail}" for line in lines if line.key != "calls")
         return [simplify_amounts(text) for text in (summary, *tasks)]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -14,13 +13,11 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.core.i18n import get_language, set_language
+from secretariat.core.i18n import set_language
 from secretariat.core.registry import get_features
 from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.demo.build import build_demo
-from secretariat.features.dashboard.todos import DashboardDetail
-from secretariat.features.dashboard.ui.page import DashboardLoader
 from secretariat.features.members.commands import SaveCollege
 from secretariat.hookspecs.window import PAGES, find_page
 from secretariat.ui.page_base import Page
@@ -85,7 +82,7 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
     """Return the window on the demo file, with the dashboard loaded unless the test is marked ``leaves_home``."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    with _cached_dashboard(demonstration), pytest.MonkeyPatch.context() as patch:
+    with pytest.MonkeyPatch.context() as patch:
         if request.node.get_closest_marker("leaves_home"):
             patch.setattr(MainWindow, "show_tab", _show_no_page)
         window.open_target(str(file))
@@ -97,29 +94,6 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
 def _show_no_page(window: MainWindow, _tab: str = "") -> None:
     page = window._pages["none"] = Page()
     window.stack.setCurrentIndex(window.stack.addWidget(page))
-
-
-_dashboard_cache: dict[object, tuple[DashboardDetail, set[str]]] = {}
-
-
-@contextmanager
-def _cached_dashboard(original: Path) -> Iterator[None]:
-    """Share dashboard data among unmodified copies of a file within the same minute."""
-    read = DashboardLoader.load
-
-    def load_cached(gathering: DashboardLoader) -> DashboardDetail:
-        app = gathering._app
-        key = original, get_language(), app.clock.now().replace(second=0, microsecond=0)
-        tables = app.store.readings._local.tables
-        if key not in _dashboard_cache:
-            _dashboard_cache[key] = read(gathering), set(tables)
-        gathering.backups = app.backup_manager.status()
-        tables |= _dashboard_cache[key][1]
-        return _dashboard_cache[key][0]
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(DashboardLoader, "load", load_cached)
-        yield
 
 
 def make_test_window(settings: Settings) -> MainWindow:

@@ -2,32 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import date
+from collections.abc import Iterable, Sequence
+from datetime import date, tzinfo
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import (
-    DuesRoute,
-    EventsRoute,
-    MeetingRoute,
-    MeetingsRoute,
-    MembersRoute,
-    Route,
-)
-from secretariat.features.dashboard.todos import (
-    AssemblyFigures,
-    DashboardDetail,
-    EventFigures,
-    MemberFigures,
-    UpcomingDate,
-)
-from secretariat.features.dues.rows import CampaignDetail
+from secretariat.core.i18n import _
+from secretariat.hookspecs.dashboard import KeyFigure, MonthChart, ShareChart, TrendChart, UpcomingDate
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
@@ -46,159 +30,66 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, SectionTitle
 from secretariat.ui.widgets.row_button import RowButton
 
+_CHART_HEIGHT = 44
 
-class KeyFiguresPanel(QWidget):
-    """Show four figure cards; a click emits ``opened`` with the route of the counted list."""
+
+class KeyFigureCard(KeyFigureButton):
+    """Show a key figure; a click emits ``opened`` with the route of the counted list. Empty until it has one."""
 
     opened = Signal(object)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._assembly_route: Route = MeetingsRoute()
-        self.trend, self.months = Sparkline(), MiniBars()
-        self.dues_bar, self.dues_legend = StackBar(), Legend()
-        self.quorum_bar, self.quorum_legend = StackBar(), Legend()
-        self.members = KeyFigureButton(_("Members"), graph=self.trend)
-        self.dues = KeyFigureButton(_("Dues"), graph=_build_bar_with_legend(self.dues_bar, self.dues_legend))
-        self.events = KeyFigureButton(_("Events held"), graph=self.months)
-        self.assembly = KeyFigureButton(
-            _("Next general meeting"), graph=_build_bar_with_legend(self.quorum_bar, self.quorum_legend)
-        )
-        grid = QGridLayout(self)
-        set_layout_spacing(grid, spacing=16)
-        for index, card in enumerate((self.members, self.dues, self.events, self.assembly)):
-            grid.addWidget(card, index // 2, index % 2)
-            grid.setColumnStretch(index % 2, 1)
-            grid.setRowMinimumHeight(index // 2, card.sizeHint().height())
-        self.members.clicked.connect(lambda: self.opened.emit(MembersRoute()))
-        self.dues.clicked.connect(lambda: self.opened.emit(DuesRoute()))
-        self.events.clicked.connect(lambda: self.opened.emit(EventsRoute()))
-        self.assembly.clicked.connect(lambda: self.opened.emit(self._assembly_route))
+    def __init__(self) -> None:
+        chart_area = QWidget()
+        super().__init__("", graph=chart_area)
+        chart_area.setFixedHeight(_CHART_HEIGHT)
+        self._chart_layout = column(spacing=0)
+        chart_area.setLayout(self._chart_layout)
+        self.shown: KeyFigure | None = None
+        self.clicked.connect(self._open)
 
-    def show_detail(self, dashboard: DashboardDetail) -> None:
-        """Show the figures for members, dues, events and the next assembly."""
-        self._show_members(dashboard.members)
-        self._show_dues(dashboard.campaign)
-        self._show_events(dashboard.events, dashboard.today)
-        self._show_assembly(dashboard.assembly)
-        grid = self.layout()
-        if isinstance(grid, QGridLayout):
-            for index, pair in enumerate(((self.members, self.dues), (self.events, self.assembly))):
-                grid.setRowMinimumHeight(index, max(card.sizeHint().height() for card in pair))
-
-    def _show_members(self, figures: MemberFigures) -> None:
-        joined = _("+{count} since January", count=locale_formatting.format_number(figures.joined_count))
-        left = ngettext("{count} departure", "{count} departures", figures.left_count)
-        sentence = ", ".join(
-            part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count
-        )
-        if not sentence:
-            sentence = _("no change since January") if figures.is_year_covered else _("as of today")
-        self.members.set_figure(locale_formatting.format_number(figures.count), sentence)
-        trend, description = figures.trend, _("No data")
-        if len(trend) > 1:
-            description = _(
-                "From {first} to {last} members in {months} months", first=trend[0], last=trend[-1], months=len(trend)
-            )
-        self.trend.set_values(trend, description)
-
-    def _show_dues(self, detail: CampaignDetail | None) -> None:
-        if detail is None or detail.campaign is None:
-            self.dues.title.setText(_("Dues"))
-            self.dues.set_figure(locale_formatting.NOTHING, _("No dues have been called yet"))
-            self.dues_bar.set_parts((), total=1, sentence=_("No dues have been called yet"))
-            self.dues_legend.set_parts(())
+    def show_figure(self, figure: KeyFigure) -> None:
+        """Replace the card's texts and chart."""
+        if figure == self.shown:
             return
-        figures, currency = detail.figures, detail.currency
-        self.dues.title.setText(_("Dues {year}", year=detail.campaign.year))
-        called, collected = figures.called.amount, figures.collected.amount
-        sentence = _(
-            "{collected} of {called}",
-            collected=locale_formatting.format_money(collected, currency),
-            called=locale_formatting.format_money(called, currency),
-        )
-        self.dues.set_figure(locale_formatting.format_percent(figures.share), sentence)
-        late = _("{amount} late", amount=locale_formatting.format_money(figures.late.amount, currency))
-        parts = (
-            BarPart(value=float(collected), token="ok_fill"),
-            BarPart(value=float(figures.to_come.amount), token="info_fill"),
-            BarPart(value=float(figures.late.amount), token="bad_fill", text=late),
-        )
-        self.dues_bar.set_parts(parts, sentence=f"{sentence}, {late}")
-        coming = BarPart(
-            value=0,
-            token="info_fill",
-            text=_("{amount} to come", amount=locale_formatting.format_money(figures.to_come.amount, currency)),
-        )
-        self.dues_legend.set_parts((parts[2],) if figures.late.amount else (coming,))
+        self.shown = figure
+        self.title.setText(figure.title)
+        self.set_figure(figure.figure, figure.sentence, figure.tone)
+        clear_layout(self._chart_layout)
+        self._chart_layout.addWidget(self._build_chart(figure.chart))
+        show_added_widgets(self._chart_layout)
 
-    def _show_events(self, figures: EventFigures, today: date) -> None:
-        self.events.set_figure(
-            _(
-                "{held} of {total}",
-                held=locale_formatting.format_number(figures.held),
-                total=locale_formatting.format_number(figures.total),
-            ),
-            ngettext(
-                "{count} attendance",
-                "{count} attendances",
-                figures.attendance_count,
-                shown=locale_formatting.format_number(figures.attendance_count),
-            ),
-        )
-        letters = tuple(
-            locale_formatting.format_month_year(date(figures.year, month, 1))[0].upper() for month in range(1, 13)
-        )
-        self.months.set_values(
-            figures.months,
-            letters,
-            today.month - 1 + (today.day > 15),
-            _("{held} events held of {total} in {year}", held=figures.held, total=figures.total, year=figures.year),
-        )
+    def _build_chart(self, chart: TrendChart | MonthChart | ShareChart) -> QWidget:
+        match chart:
+            case TrendChart():
+                line = Sparkline()
+                line.set_values(chart.values, chart.description)
+                return line
+            case MonthChart():
+                bars = MiniBars()
+                bars.set_values(chart.values, chart.labels, chart.past_count, chart.description)
+                return bars
+            case ShareChart():
+                parts = [BarPart(value=share.value, token=share.token, text=share.text) for share in chart.shares]
+                bar, self.legend = StackBar(), Legend()
+                bar.set_parts(parts, total=chart.total, mark=chart.mark, sentence=chart.description)
+                self.legend.set_parts([part for part in parts if part.text])
+                return wrap_layout(column(None, bar, self.legend, None, spacing=4))
 
-    def _show_assembly(self, figures: AssemblyFigures | None) -> None:
-        self._assembly_route = MeetingRoute(figures.meeting_id) if figures else MeetingsRoute()
-        if figures is None:
-            self.assembly.title.setText(_("Next general meeting"))
-            self.assembly.set_figure(locale_formatting.NOTHING, _("None is planned"))
-            self.quorum_bar.set_parts((), total=1, sentence=_("None is planned"))
-            self.quorum_legend.set_parts(())
-            return
-        self.assembly.title.setText(
-            _("General meeting of {day}", day=locale_formatting.format_short_day_month(figures.held_on))
-        )
-        countdown = _("D − {days}", days=figures.days_left) if figures.days_left else _("Today")
-        needed, counted = figures.threshold, figures.counted
-        announced = figures.present_count + figures.proxy_weight if counted is None else counted
-        if needed is None:
-            sentence, tone = ngettext("{count} voter", "{count} voters", figures.voter_count), ""
-        else:
-            sentence = (
-                _("{announced} announced, {needed} required", announced=announced, needed=needed)
-                if counted is None
-                else _("Quorum: {counted} there, {needed} required", counted=counted, needed=needed)
-            )
-            tone = "ok" if announced >= needed else "warn"
-        self.assembly.set_figure(countdown, sentence, tone)
-        parts = (
-            BarPart(
-                value=figures.present_count,
-                token="info_fill",
-                text=ngettext("{count} present", "{count} present", figures.present_count),
-            ),
-            BarPart(
-                value=figures.proxy_weight,
-                token="plum_fill",
-                text=ngettext("{count} proxy", "{count} proxies", figures.proxy_count),
-            ),
-        )
-        self.quorum_bar.set_parts(
-            parts,
-            total=max(figures.voter_count + figures.non_voter_count, 1),
-            mark=figures.threshold,
-            sentence=sentence,
-        )
-        self.quorum_legend.set_parts(parts)
+    def _open(self) -> None:
+        if self.shown is not None:
+            self.opened.emit(self.shown.route)
+
+
+def build_figure_grid(cards: Iterable[KeyFigureCard]) -> QWidget:
+    """Lay out the figure cards in two equal columns."""
+    panel = QWidget()
+    grid = QGridLayout(panel)
+    set_layout_spacing(grid, spacing=16)
+    for index, card in enumerate(cards):
+        grid.addWidget(card, index // 2, index % 2)
+        grid.setColumnStretch(index % 2, 1)
+        grid.setRowMinimumHeight(index // 2, card.sizeHint().height())
+    return panel
 
 
 class UpcomingDatesCard(Panel):
@@ -264,7 +155,7 @@ class RecentChangesCard(Panel):
         self._rows = column(spacing=0)
         self.add(self._rows)
 
-    def show_changes(self, changes: Sequence[Any], zone: ZoneInfo, today: date) -> None:
+    def show_changes(self, changes: Sequence[Any], zone: tzinfo | None, today: date) -> None:
         """Replace the displayed history entries, given newest first."""
         clear_layout(self._rows)
         for change in changes:
@@ -293,10 +184,3 @@ class RecentChangesCard(Panel):
         if not changes:
             self._rows.addWidget(label(_("Nothing has been changed yet."), "small"))
         show_added_widgets(self._rows)
-
-
-def _build_bar_with_legend(bar: StackBar, legend: Legend) -> QWidget:
-    holder = QWidget()
-    holder.setFixedHeight(44)
-    holder.setLayout(column(None, bar, legend, None, spacing=4))
-    return holder

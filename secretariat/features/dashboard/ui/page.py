@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from datetime import date
-from typing import TYPE_CHECKING, Any
-from zoneinfo import ZoneInfo
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date, datetime
+from itertools import chain
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtGui import QResizeEvent
@@ -25,23 +25,22 @@ from secretariat.core.routes import (
     NewTaskRoute,
     Route,
 )
-from secretariat.core.workstation_settings import Settings
-from secretariat.features.bank.service import BankService
-from secretariat.features.dashboard.todos import AssemblyFigures, DashboardContext, DashboardDetail
-from secretariat.features.dashboard.todos.key_figures import compute_member_figures, find_next_assembly
-from secretariat.features.dashboard.todos.prefecture_declaration_todos import find_pending_declaration
-from secretariat.features.dashboard.todos.todo_list import build_dashboard
-from secretariat.features.dashboard.ui.cards import KeyFiguresPanel, RecentChangesCard, UpcomingDatesCard
+from secretariat.db.change_feed import Changes
+from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
+from secretariat.features.dashboard.ui.cards import (
+    KeyFigureCard,
+    RecentChangesCard,
+    UpcomingDatesCard,
+    build_figure_grid,
+)
 from secretariat.features.dashboard.ui.todo_card import TodoCard
-from secretariat.features.grants.service import GrantsService
-from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
-from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
 from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
+from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES, TodoItem, UpcomingDate
 from secretariat.ui.actions import act
 from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, set_layout_spacing, wrap_layout
@@ -51,188 +50,46 @@ if TYPE_CHECKING:
     from secretariat.application.backup_manager import BackupStatus
 
 
-_MAX_MEETINGS_TO_CONVENE = 6
-
-
-class DashboardLoader:
-    """Load the dashboard's data from each service. Leaving the page stops the load between two reads."""
-
-    def __init__(self, app: Application, settings: Settings) -> None:
-        self._app, self._settings = app, settings
-        self._context_fields: dict[str, Any] = {}
-        self._assembly: AssemblyFigures | None = None
-        self.backups: BackupStatus | None = None
-
-    def load(self) -> DashboardDetail:
-        """Load all the data and build the dashboard's content."""
-        self._load_association()
-        self._load_meetings()
-        self._context_fields |= {
-            "projects": self._app.projects.projects(),
-        }
-        self._load_members()
-        self._load_dues()
-        self._load_events()
-        self._context_fields |= {
-            "mailings": self._app.outbox.mailings(),
-            "letter": self._app.newsletter.find_unsent_issue(),
-        }
-        self._context_fields["lobbying"] = self._app.charters.lobbying()
-        self._context_fields["grants"] = self._app.service(GrantsService).deadlines()
-        self._context_fields["privacy"] = self._app.privacy.reminders()
-        return build_dashboard(DashboardContext(**self._context_fields), self._assembly)
-
-    def _load_association(self) -> None:
-        app = self._app
-        self._zone = ZoneInfo(app.association.detail().time_zone)
-        now = app.clock.now().astimezone(self._zone)
-        self._today = now.date()
-        ui, target = self._settings.ui, app.store.target
-        self.backups = app.backup_manager.status()
-        backups = self.backups
-        mirrored_on = (
-            backups.mirrored_at.date() if backups and backups.mirrored_at and not backups.is_on_same_disk else None
-        )
-        self._context_fields |= {
-            "now": now,
-            "period": app.association.period(),
-            "copied_on": max(
-                filter(None, (_parse_iso_date(ui.get("copies", {}).get(target)), mirrored_on)), default=None
-            ),
-            "first_used_on": _parse_iso_date(ui.get("first_used", {}).get(target)),
-            "is_file": not app.store.is_server,
-        }
-
-    def _load_meetings(self) -> None:
-        meetings = self._app.meetings.meetings()
-        drafts = list_meetings_to_convene(meetings, self._today)
-        self._context_fields |= {
-            "meetings": meetings,
-            "drafts": tuple(self._app.meetings.detail(meeting.id) for meeting in drafts),
-            "recipient_counts": {
-                meeting.id: meeting.unconvened_count or self._app.meetings.recipient_count(meeting.id)
-                for meeting in drafts
-            },
-        }
-        self._context_fields |= {
-            "plans": self._app.planning.plans(),
-            "late_decisions": self._app.decisions.overdue_decisions(self._today),
-        }
-        interview, territory = self._app.statutes.interview(), self._app.association.detail().territory
-        amended = (adoption.held_on for adoption in interview.adoptions if adoption.number is not None)
-        self._context_fields["open_questions"] = len(interview.unanswered_keys())
-        self._context_fields["to_declare"] = find_pending_declaration(
-            self._app.committees.declarations(), amended, territory, self._today
-        )
-        self._assembly = _load_assembly_figures(self._app, meetings, self._today)
-
-    def _load_members(self) -> None:
-        self._context_fields["members"] = compute_member_figures(
-            self._app.overview.rows(self._today), self._today, self._app.members.coverage()
-        )
-        self._context_fields["duplicates"] = self._app.members.duplicates()
-
-    def _load_dues(self) -> None:
-        self._context_fields["campaign"] = self._app.dues.campaign_detail(None, self._today)
-        self._context_fields["debts"] = self._app.dues.debts_detail(self._today)
-        self._context_fields["headcounts"] = self._app.dues.headcount_tally()
-        self._context_fields["cheques"] = self._app.dues.undeposited_cheques()
-        self._context_fields["bank_days"] = self._app.service(BankService).unmatched_dates()
-
-    def _load_events(self) -> None:
-        today, events = self._today, self._app.events
-        self._context_fields["refunds_due"] = self._app.tickets.refunds_due()
-        self._context_fields["events"] = events.year_rows(today.year) + (
-            events.year_rows(today.year + 1) if today.month == 12 else ()
-        )
-
-
-def list_meetings_to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
-    """Return the nearest meetings (six at most) for which somebody is still to be convened."""
-    waiting = [
-        meeting
-        for meeting in meetings
-        if meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and meeting.held_on >= today)
-    ]
-    return sorted(waiting, key=lambda meeting: meeting.held_on)[:_MAX_MEETINGS_TO_CONVENE]
-
-
-def _load_assembly_figures(app: Application, meetings: tuple[MeetingRow, ...], today: date) -> AssemblyFigures | None:
-    assembly = find_next_assembly(meetings, today)
-    if assembly is None:
-        return None
-    live_meeting = app.live_meeting.detail(assembly.id)
-    presences, votes = (
-        live_meeting.meeting.presences,
-        {elector.party_id: elector.votes for elector in live_meeting.electors},
-    )
-    moment = live_meeting.snapshot()
-    givers = [proxy.giver_id for proxy in moment.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES]
-    figures = AssemblyFigures(
-        meeting_id=assembly.id,
-        held_on=assembly.held_on,
-        days_left=(assembly.held_on - today).days,
-        voter_count=live_meeting.figures.voter_count,
-        non_voter_count=len(live_meeting.figures.non_voter_ids),
-        present_count=presences.get(AttendanceStatus.PRESENT, 0) + presences.get(AttendanceStatus.REMOTE, 0),
-        proxy_count=len(givers),
-        proxy_weight=sum(live_meeting.figures.weigh(giver, votes.get(giver, 0)) for giver in givers),
-        threshold=live_meeting.figures.threshold,
-    )
-    if not live_meeting.movements:
-        return figures
-    quorum = moment.quorum
-    return replace(
-        figures,
-        present_count=quorum.room + quorum.remote,
-        proxy_count=len(moment.all_represented),
-        proxy_weight=quorum.represented,
-        threshold=quorum.threshold,
-        counted=quorum.counted,
-    )
-
-
-def _parse_iso_date(text: Any) -> date | None:
-    try:
-        return date.fromisoformat(str(text)) if text else None
-    except ValueError:
-        return None
-
-
 _RIGHT_COLUMN_WIDTH = 560
 _NARROW_WIDTH = 1120
 _CHANGE_COUNT = 3
+_SENDING_PAUSE_MS = 2000  # e-mails go out at one per second
+
+T = TypeVar("T")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _HomePageData:
-    """Hold the result of one refresh: the dashboard, latest history entries and backup status."""
+class _Collector(Generic[T]):
+    """Join the items of several sources, and show them when no source is being read, so that a card is built once."""
 
-    dashboard: DashboardDetail
-    changes: tuple[Any, ...]
-    zone: ZoneInfo
-    backups: BackupStatus | None
+    def __init__(self, show: Callable[[list[T]], object]) -> None:
+        self._show = show
+        self._items: dict[LiveQuery, tuple[T, ...]] = {}
+
+    def add_source(self, query: LiveQuery) -> None:
+        self._items[query] = ()
+
+    def set_items(self, query: LiveQuery, items: tuple[T, ...]) -> None:
+        self._items[query] = items
+        if not any(source.is_loading for source in self._items):
+            self._show(list(chain.from_iterable(self._items.values())))
 
 
 class HomePage(Page):
-    """Show the dashboard and refresh it whenever the association changes."""
+    """Show the dashboard. Each source of a card is read by itself, and again only when its own tables change."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
-        self._backups: BackupStatus | None = None
-        self._live = LiveQuery(self, context, self._load, self._show)
-        # E-mails go out at one per second: refresh only once the last one is sent.
-        self._live.is_already_shown = lambda changes: not changes.message and set(changes.tables) == {"message"}
-        context.mail_sender.changed.connect(self._live.refresh)
         self.header = PageHeader("", "", *self._build_header_buttons())
         self.tasks, self.today = TasksCard(self), TodoCard()
-        self.figures = KeyFiguresPanel()
+        self.figures = {source.key: KeyFigureCard() for source in KEY_FIGURES.enabled(context.features)}
         self.dates = UpcomingDatesCard()
         self.changes = RecentChangesCard()
-        self._right = wrap_layout(column(self.figures, self.dates, self.changes, None, spacing=16))
+        self._right = wrap_layout(
+            column(build_figure_grid(self.figures.values()), self.dates, self.changes, None, spacing=16)
+        )
         content = QWidget()
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
         set_layout_spacing(self._columns, 24, 0, 24, 16, spacing=16)
@@ -243,6 +100,7 @@ class HomePage(Page):
         self.setLayout(column(holder, (self._scroller, 1), spacing=0))
         self._connect_signals()
         self._show_greeting(context.today())
+        self._create_queries()
 
     def _build_header_buttons(self) -> tuple[QWidget, ...]:
         go = self.context.go_to
@@ -254,7 +112,8 @@ class HomePage(Page):
 
     def _connect_signals(self) -> None:
         self.today.chosen.connect(lambda line: self.context.go_to(line.route))
-        self.figures.opened.connect(self.context.go_to)
+        for card in self.figures.values():
+            card.opened.connect(self.context.go_to)
         self.dates.opened.connect(self.context.go_to)
         self.dates.all_requested.connect(lambda: self.context.go_to(EventsRoute()))
         self.changes.undo_requested.connect(self._undo)
@@ -264,13 +123,8 @@ class HomePage(Page):
 
     def activate(self) -> None:
         """Check whether a backup was made meanwhile, since that causes no database change."""
-        app = self.context.app
-        if app is not None:
-            act(self.context, lambda _progress: app.backup_manager.status(), on_done=self._on_backup_status, owner=self)
-
-    def _on_backup_status(self, status: BackupStatus | None) -> None:
-        if status != self._backups:
-            self._live.refresh()
+        if not self._backup_query.is_loading:
+            self._backup_query.refresh()
 
     def new_record(self) -> None:
         """Open the form for a new member (Ctrl+N)."""
@@ -295,24 +149,58 @@ class HomePage(Page):
 
     # Loading and display
 
-    def _load(self, app: Application) -> _HomePageData:
-        settings = self.context.settings
-        settings.ui.setdefault("first_used", {}).setdefault(app.store.target, self.context.today().isoformat())
-        loader = DashboardLoader(app, settings)
-        dashboard = loader.load()
-        changes = tuple(app.history(limit=_CHANGE_COUNT))
-        return _HomePageData(dashboard=dashboard, changes=changes, zone=app.zone, backups=loader.backups)
+    def _create_queries(self) -> None:
+        features = self.context.features
+        self._queries: list[LiveQuery] = []
+        self._is_sending = False
+        self._sending_timer = make_debounce_timer(self, _SENDING_PAUSE_MS, self._reload_after_sending)
+        self.context.feed.changed.connect(self._on_changed)  # before the queries, which read ``_is_sending``
+        for source in KEY_FIGURES.enabled(features):
+            self._add_query(source.load, self.figures[source.key].show_figure)
+        dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))
+        for load_dates in UPCOMING_DATES.enabled(features):
+            self._add_source(dates, load_dates)
+        self._add_query(lambda app, _now: app.history(limit=_CHANGE_COUNT), self._show_changes)
+        self._todos = _Collector[TodoItem](lambda items: self.today.show_items(sort_todos(items)))
+        for load_todos in TODO_ITEMS.enabled(features):
+            self._add_source(self._todos, load_todos)
+        self._backup_query = self._add_query(lambda app, _now: app.backup_manager.status(), self._show_backup_status)
+        self._todos.add_source(self._backup_query)
+        # Qt calls the last event filter first: make the queries start in the order above when the page is shown.
+        for query in reversed(self._queries):
+            self.installEventFilter(query)
 
-    def _show(self, data: _HomePageData) -> None:
-        dashboard, self._backups = data.dashboard, data.backups
-        self._show_greeting(dashboard.today)
-        self.today.show_items(dashboard.lines)
-        self.figures.show_detail(dashboard)
-        self.dates.show_dates(dashboard.dates)
-        self.changes.show_changes(data.changes, data.zone, dashboard.today)
-        self._show_backup_status(data.backups, dashboard.today)
-        # otherwise the cards are first painted clipped
-        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+    def _add_query(self, read: Callable[[Application, datetime], T], show: Callable[[T], object]) -> LiveQuery:
+        def show_whole(result: T) -> None:
+            show(result)
+            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)  # or cards are first painted clipped
+
+        context = self.context
+        query = LiveQuery(self, context, lambda app: read(app, context.to_local_time(app.clock.now())), show_whole)
+        query.is_shown = lambda: self.isVisible() and not self._is_sending
+        self._queries.append(query)
+        return query
+
+    def _add_source(self, collector: _Collector[T], read: Callable[[Application, datetime], Iterable[T]]) -> None:
+        query: LiveQuery = self._add_query(
+            lambda app, now: tuple(read(app, now)), lambda items: collector.set_items(query, items)
+        )
+        collector.add_source(query)
+
+    def _on_changed(self, changes: Changes) -> None:
+        """Put off the reloads that each e-mail sent would cause until the last one has left."""
+        self._is_sending = not changes.message and set(changes.tables) == {"message"}
+        if self._is_sending:
+            self._sending_timer.start()
+
+    def _reload_after_sending(self) -> None:
+        self._is_sending = False
+        if self.isVisible():
+            for query in self._queries:
+                query.reload_if_stale()
+
+    def _show_changes(self, changes: Sequence[Any]) -> None:
+        self.changes.show_changes(changes, self.context.zone, self.context.today())
 
     def _show_greeting(self, today: date) -> None:
         actor = getattr(self.context.settings, "actor", "")
@@ -321,10 +209,25 @@ class HomePage(Page):
         week = _("week {number}", number=today.isocalendar().week)
         self.header.set_texts(hello, f"{locale_formatting.format_long_date(today)} · {week}")
 
-    def _show_backup_status(self, backups: BackupStatus | None, today: date) -> None:
+    def _show_backup_status(self, backups: BackupStatus | None) -> None:
+        """Show the date and the last backup in the header, and remind the user if no copy is kept elsewhere."""
+        if self.context.app is None:
+            return
+        today, reminders = self.context.today(), tuple[TodoItem, ...]()
+        self._show_greeting(today)
         if backups is not None:
             self.header.subtitle.setText(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
             self.header.subtitle.setToolTip(format_backup_status(backups))
+        store, settings = self.context.app.store, self.context.settings.ui
+        first_used_on = _parse_iso_date(
+            settings.setdefault("first_used", {}).setdefault(store.target, today.isoformat())
+        )
+        if not store.is_server:
+            copy_dates = [_parse_iso_date(settings.get("copies", {}).get(store.target))]
+            if backups and backups.mirrored_at and not backups.is_on_same_disk:
+                copy_dates.append(backups.mirrored_at.date())
+            reminders = tuple(iter_backup_todos(max(filter(None, copy_dates), default=None), first_used_on, today))
+        self._todos.set_items(self._backup_query, reminders)
 
     def _undo(self, entry_id: int) -> None:
         app = self.context.app
@@ -343,3 +246,10 @@ class HomePage(Page):
         self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)
         self._right.setMinimumWidth(0 if is_narrow else min(_RIGHT_COLUMN_WIDTH, self.width() * 41 // 100))
         self._right.setMaximumWidth(16_777_215 if is_narrow else _RIGHT_COLUMN_WIDTH)
+
+
+def _parse_iso_date(text: Any) -> date | None:
+    try:
+        return date.fromisoformat(str(text)) if text else None
+    except ValueError:
+        return None

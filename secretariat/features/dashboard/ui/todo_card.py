@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.dashboard.todos import TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.dashboard import TodoItem, TodoOwner, Urgency
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     Pill,

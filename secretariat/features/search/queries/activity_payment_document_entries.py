@@ -11,7 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date, format_long_date, format_money
+from secretariat.core.locale_formatting import format_date, format_long_date, format_money, join_details
 from secretariat.core.routes import (
     AllTasksRoute,
     EventRoute,
@@ -42,7 +42,6 @@ from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.newsletter.models import Tender
 from secretariat.features.search.queries.meeting_and_minutes_entries import load_searched_meetings
-from secretariat.features.search.queries.member_and_guest_entries import join_details
 from secretariat.features.search.rows import SearchEntry, SearchEntrySource, StoredFilePage
 from secretariat.features.search.rules import SearchGroup
 from secretariat.features.tasks.models import Note, PartyFile, Task

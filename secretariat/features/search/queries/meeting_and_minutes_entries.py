@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_long_date
+from secretariat.core.locale_formatting import format_long_date, join_details
 from secretariat.core.routes import CommitteeRoute, CommitteesRoute, MeetingRoute, MeetingStep
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import JOINABLE_KINDS
@@ -25,7 +25,6 @@ from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Party
 from secretariat.features.projects.models import Examination
-from secretariat.features.search.queries.member_and_guest_entries import join_details
 from secretariat.features.search.rows import SearchEntry, SearchEntrySource
 from secretariat.features.search.rules import SearchGroup
 from secretariat.features.search.rules.excerpts import iter_plain_paragraphs

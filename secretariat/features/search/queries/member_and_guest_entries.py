@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.locale_formatting import format_short_day_month, join_details
 from secretariat.core.routes import EventRoute, MemberRoute
 from secretariat.core.text_normalization import normalize, town_key
 from secretariat.features.association.queries import load_time_zone
@@ -31,11 +31,6 @@ from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED, State
 from secretariat.features.search.rows import SearchEntry, SearchEntrySource
 from secretariat.features.search.rules import SearchGroup, SearchRank
-
-
-def join_details(*parts: str | None) -> str:
-    """Join the non-empty parts with « · », for the second line of a result."""
-    return " · ".join(filter(None, parts))
 
 
 def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:

@@ -9,12 +9,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import AllTasksRoute, ChartersRoute, GrantsRoute, ProjectRoute, Route
 from secretariat.features.charters.models import Charter, CharterEdition
 from secretariat.features.grants.queries import load_grants
 from secretariat.features.members.models import Party
 from secretariat.features.projects.models import Project
-from secretariat.features.search.queries.member_and_guest_entries import join_details
 from secretariat.features.search.rows import SearchEntry, SearchEntrySource
 from secretariat.features.search.rules import SearchGroup
 from secretariat.features.tasks.models import Objective

@@ -24,10 +24,10 @@ from secretariat.core.routes import (
     SendRemindersRoute,
     WriteToParticipantsRoute,
 )
-from secretariat.features.dashboard.ui.page import list_meetings_to_convene
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.rules import NOT_COUNTED
+from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.search.rules import MatchQuality
 from secretariat.features.search.rules.query_parser import (
     QueryTerm,

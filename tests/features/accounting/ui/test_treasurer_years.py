@@ -347,7 +347,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         },
         payments="7 paiements · reçu 3120",
     )
-    she.click(she.home().figures.dues)  # she last looked at 2026
+    she.click(she.home().figures["dues"])  # she last looked at 2026
     assert she.dues("Campagne").campaign.card.title.text() == "Campagne 2027"
 
 

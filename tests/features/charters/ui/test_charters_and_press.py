@@ -12,10 +12,10 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.routes import ChartersRoute, MemberRoute, MembersRoute, NewPressReleaseRoute, PreviousPageRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach
 from secretariat.features.charters.ui.page import ChartersPage
-from secretariat.features.dashboard.todos import TodoItem
-from secretariat.features.dashboard.ui.page import DashboardLoader
+from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
+from tests.helpers.dashboard import load_todos
 from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page, open_press_page
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle, until
@@ -136,7 +136,7 @@ def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened
 
     def on_first_page() -> tuple[TodoItem, ...]:
         with ThreadPoolExecutor() as aside:  # the window itself never reads the file
-            return aside.submit(DashboardLoader(app, opened.settings).load).result().lines
+            return aside.submit(load_todos, app).result()
 
     for count in range(1, 9):
         if count in (1, 8):

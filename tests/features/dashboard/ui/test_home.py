@@ -25,7 +25,6 @@ from secretariat.core.routes import (
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
-from secretariat.features.dashboard.todos import TodoItem, Urgency
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.features.dashboard.ui.todo_card import TodoRow
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
@@ -33,6 +32,7 @@ from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
 from secretariat.hookspecs import window as hookspecs
+from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
@@ -40,6 +40,7 @@ from secretariat.ui.shell.new_association_wizard import NewAssociationWizard, as
 from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning
+from secretariat.ui.widgets.charts import Sparkline
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import get_page_key, settle, until
 
@@ -53,7 +54,7 @@ def _home(window: MainWindow) -> HomePage:
 def test_the_page_greets_and_counts(opened: MainWindow) -> None:
     page = _home(opened)
     assert page.header.title.text() == "Bonjour Camille"
-    assert page.figures.members.figure.text() == "40"
+    assert page.figures["members"].figure.text() == "40"
     assert page.today.visible_items()
 
 
@@ -66,32 +67,30 @@ def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Pat
     app.store.close()
     window.open_target(str(file))
     settle(window)
-    figures = _home(window).figures
-    assert figures.members.figure.text() == "1"
-    spoken = f"{figures.members.accessibleName()} {figures.trend.accessibleName()}"
+    card = _home(window).figures["members"]
+    assert card.figure.text() == "1"
+    spoken = f"{card.accessibleName()} {card.findChild(Sparkline).accessibleName()}"
     assert [claim for claim in ("depuis janvier", "mois") if claim in spoken] == []
-    assert_accessible(figures)
+    assert_accessible(card)
 
 
-def test_the_cards_are_whole_from_the_first_paint(
-    window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_cards_are_whole_from_the_first_paint(window: MainWindow, demonstration: Path, home: Path) -> None:
     """They were cut through the middle of their words until something else was shown."""
-    show, lacking = HomePage._show, []
+    lacking = []
 
-    def shown(page: HomePage, data: Any) -> None:
-        show(page, data)
-        content = page._scroller.widget()
-        assert content is not None
-        lacking.append(content.minimumSizeHint().height() - content.height())
+    def measure() -> None:
+        for page in window.findChildren(HomePage):
+            content = page._scroller.widget()
+            assert content is not None
+            lacking.append(content.minimumSizeHint().height() - content.height())
 
-    monkeypatch.setattr(HomePage, "_show", shown)
+    window.context.runner.submitted.connect(lambda job: job.ended.connect(measure))
     window.resize(1366, 600)
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
     window.open_target(str(file))
     settle(window)
-    assert lacking[0] <= 0
+    assert max(lacking) <= 0
 
 
 def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened: MainWindow, qtbot: QtBot) -> None:
@@ -105,14 +104,14 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=free[0], holder_id=free[1]))
     count = app.proxies.detail(meeting_id).counting
     assert count == before.counting + 1
-    figures = _home(opened).figures
-    until(opened, lambda: f"{count} pouvoirs" in figures.quorum_legend.accessibleName(), qtbot)
-    assert figures.assembly.sentence.text().startswith(f"{count} voix annoncées")
+    card = _home(opened).figures["assembly"]
+    until(opened, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
+    assert card.sentence.text().startswith(f"{count} voix annoncées")
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
-    until(opened, lambda: "1 présent" in figures.quorum_legend.accessibleName(), qtbot)
-    assert figures.assembly.sentence.text() == f"Quorum\u00a0: {quorum.counted} comptés, {quorum.threshold} requis"
+    until(opened, lambda: "1 présent" in card.legend.accessibleName(), qtbot)
+    assert card.sentence.text() == f"Quorum\u00a0: {quorum.counted} comptés, {quorum.threshold} requis"
 
 
 def test_only_the_most_urgent_line_has_a_primary_button(opened: MainWindow) -> None:

@@ -20,13 +20,12 @@ from secretariat.core.routes import (
     RequestHeadcountsRoute,
     SendDuesCorrectionsRoute,
 )
-from secretariat.core.workstation_settings import Settings
-from secretariat.features.dashboard.ui.page import DashboardLoader
 from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
 from secretariat.features.member_directory.ui.page_data import format_dues_hint, load_member_editor_data
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.dashboard import load_todos
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import COMPANIES, add_member, build_brackets, build_dues_call
 from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401
@@ -141,8 +140,8 @@ def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
     app: Application, members: dict[str, int]
 ) -> None:
     def lines() -> list[str]:
-        detail = away(DashboardLoader(app, Settings()).load)
-        return [flat(line.title) for line in detail.lines if line.route == HeadcountsRoute()]
+        todos = away(lambda: load_todos(app))
+        return [flat(line.title) for line in todos if line.route == HeadcountsRoute()]
 
     assert lines() == ["3 effectifs n’ont pas été redonnés"]
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))

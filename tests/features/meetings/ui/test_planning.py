@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, time, timedelta
+from datetime import date, time, timedelta
 from pathlib import Path
-from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
@@ -20,19 +19,18 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import (
     MajorityBase,
     MeetingKind,
-    MembershipYearKind,
-    compute_membership_period,
 )
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dashboard.todos import DashboardContext, MemberFigures, Urgency
-from secretariat.features.dashboard.todos.todo_list import build_todo_list
+from secretariat.features.dashboard.todos import sort_todos
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.dashboard import iter_preparation_todos
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, page, sample, settle  # noqa: F401  (fixtures)
@@ -45,16 +43,8 @@ def planning_text(page: MeetingsPage) -> str:
     return texts.replace("\u00a0", " ")
 
 
-def facts(app: Application) -> DashboardContext:
-    now = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
-    return DashboardContext(
-        now=now,
-        period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
-        members=MemberFigures(count=9),
-        recipient_counts={},
-        plans=app.planning.plans(),
-        late_decisions=app.decisions.overdue_decisions(TODAY),
-    )
+def load_preparation_todos(app: Application) -> tuple[TodoItem, ...]:
+    return sort_todos(iter_preparation_todos(app.planning.plans(), app.decisions.overdue_decisions(TODAY), TODAY))
 
 
 def board(app: Application, on: date, state: MeetingState | None = None) -> int:
@@ -143,7 +133,7 @@ def test_the_first_page_shows_what_is_late_first(app: Application, sample: Meeti
     held = board(app, date(2027, 5, 4), MeetingState.CLOSED)
     app.decisions.save_decision(SaveDecision(meeting_id=held, text="Renvoyer la charte", due_on=date(2027, 5, 20)))
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Comptes"))
-    lines = build_todo_list(facts(app))
+    lines = load_preparation_todos(app)
     assert (lines[0].key, lines[0].route) == ("decisions", DecisionsRoute(only_late=True))
     assert lines[0].is_late
     documents = next(line for line in lines if line.key.startswith("documents"))
@@ -151,7 +141,7 @@ def test_the_first_page_shows_what_is_late_first(app: Application, sample: Meeti
 
 
 def test_a_day_far_away_raises_no_alarm(app: Application, sample: MeetingSample) -> None:
-    assert not [line for line in build_todo_list(facts(app)) if line.key.startswith("proxies")]
+    assert not [line for line in load_preparation_todos(app) if line.key.startswith("proxies")]
 
 
 def test_a_resolution_gets_its_text_and_rule_from_the_agenda(

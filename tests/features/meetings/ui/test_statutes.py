@@ -16,12 +16,12 @@ from secretariat.core.routes import StatutesRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, resolve_statutes
-from secretariat.features.dashboard.ui.page import DashboardLoader
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.ui import theme
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.dashboard import load_todos
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -104,7 +104,7 @@ def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(
     rules = app.association.statutes(AGO, app.today)
     assert (rules.convening_organ, rules.notice_days, rules.specifies("notice_mode")) == ("board", 21, True)
     with ThreadPoolExecutor(1) as away:
-        lines = away.submit(DashboardLoader(app, new.settings).load).result().lines
+        lines = away.submit(load_todos, app).result()
     (line,) = (row for row in lines if row.route == StatutesRoute())
     assert (line.verb, line.detail.split()[0]) == ("Reprendre", "17")
     assert asked(open_statutes(new)) == "seniority"

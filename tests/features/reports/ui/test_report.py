@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.locale_formatting import NOTHING
-from secretariat.core.routes import HomeRoute, MeetingRoute, YearReportRoute
+from secretariat.core.routes import MeetingRoute, YearReportRoute
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
@@ -42,11 +42,7 @@ def choose(menu: QMenu, prefix: str) -> None:
     menu.deleteLater()
 
 
-def test_it_is_reached_from_the_first_page_and_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(HomeRoute())
-    settle(opened)
-    opened.current_page().figures.report.click()  # type: ignore[attr-defined]
-    assert shown(opened).detail is not None
+def test_it_is_reached_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
     app = get_app(opened)
     held = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
     opened.go_to(MeetingRoute(held.id))

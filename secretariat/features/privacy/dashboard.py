@@ -1,23 +1,31 @@
-"""Build the dashboard items for personal data requests and the yearly retention review."""
+"""Give the home page the personal data requests and the yearly retention review."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterator
+from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import DataRequestsRoute, PeopleToEraseRoute
-from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.core.routes import (
+    DataRequestsRoute,
+    PeopleToEraseRoute,
+)
+from secretariat.features.privacy.rows import PrivacyReminders
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    Urgency,
+)
 
 _URGENT_DAYS, _SOON_DAYS = 3, 10
 
 
-def iter_privacy_todos(context: DashboardContext) -> Iterable[TodoItem]:
+def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each open personal data request, and one if retention periods have expired."""
-    for request in context.privacy.requests:
+    for request in reminders.requests:
         days_left, day = (
-            (request.due_on - context.today).days,
-            locale_formatting.format_short_day_month(request.due_on, context.today),
+            (request.due_on - today).days,
+            locale_formatting.format_short_day_month(request.due_on, today),
         )
         yield TodoItem(
             key=f"data-request:{request.id}",
@@ -35,7 +43,7 @@ def iter_privacy_todos(context: DashboardContext) -> Iterable[TodoItem]:
             verb=_("Open"),
             route=DataRequestsRoute(request.id),
         )
-    if count := context.privacy.lapsed_count:
+    if count := reminders.lapsed_count:
         yield TodoItem(
             key="data-lapsed",
             urgency=Urgency.WEEK,

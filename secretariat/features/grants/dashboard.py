@@ -1,24 +1,32 @@
-"""Build the dashboard items for grant deadlines within 60 days.
+"""Give the home page the grant deadlines within 60 days.
 
 A financial report turns red 30 days before its deadline, any other step in its last week.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from datetime import date
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import GrantsRoute
-from secretariat.features.dashboard.todos import DashboardContext, TodoItem, TodoOwner, Urgency
+from secretariat.core.routes import (
+    GrantsRoute,
+)
 from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    TodoOwner,
+    Urgency,
+)
 
 _URGENT_DAYS = 7
 
 
-def iter_grant_todos(context: DashboardContext) -> Iterable[TodoItem]:
+def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each grant deadline. The funder's steps appear only once late."""
-    for deadline in context.grants:
+    for deadline in deadlines:
         row, is_association_step = deadline.grant, deadline.kind in (*DOSSIER_STEPS, GrantStepKind.CONVENTION)
         if not is_association_step and deadline.days_left >= 0:
             continue
@@ -33,7 +41,7 @@ def iter_grant_todos(context: DashboardContext) -> Iterable[TodoItem]:
             tone="bad" if is_red else "warn",
             title=grants_text.format_deadline_task(deadline),
             detail=grants_text.format_grant_subtitle(row),
-            when=grants_text.format_grant_deadline(deadline.due_on, context.today),
+            when=grants_text.format_grant_deadline(deadline.due_on, today),
             is_late=is_red,
             verb=_("Open"),
             route=GrantsRoute(row.id),

@@ -1,40 +1,34 @@
-"""Build the dashboard items for mail that failed or still has to be sent or posted."""
+"""Give the home page the mail that failed or still has to be sent or posted."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import FailedDeliveriesRoute, LettersToPostRoute, MailRoute, NewsletterRoute
-from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.core.routes import (
+    FailedDeliveriesRoute,
+    LettersToPostRoute,
+    MailRoute,
+)
+from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    Urgency,
+)
 
 _SENDING_GRACE_PERIOD = timedelta(minutes=15)  # newer mailings may still be sending automatically
 
 
-def iter_mailing_todos(context: DashboardContext) -> Iterable[TodoItem]:
-    """Yield to-do items for the newsletter, and for stuck, failed, printed and drafted messages.
+def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Iterator[TodoItem]:
+    """Yield to-do items for stuck, failed, printed and drafted messages.
 
     Failures are counted in mailings, to agree with the page that the item opens.
     """
-    if context.letter is not None:
-        readers = ngettext("{count} reader", "{count} readers", context.letter.reader_count)
-        yield TodoItem(
-            key="letter",
-            urgency=Urgency.TODAY,
-            icon="mail",
-            tone="info",
-            title=_("The letter is ready"),
-            detail=readers,
-            verb=_("Read again"),
-            route=NewsletterRoute(),
-        )
 
-    def summarize(*states: MessageState, created_before: datetime = context.now) -> tuple[int, str, int]:
-        matching = [
-            mailing for mailing in context.mailings if mailing.is_paused or mailing.created_at <= created_before
-        ]
+    def summarize(*states: MessageState, created_before: datetime = now) -> tuple[int, str, int]:
+        matching = [mailing for mailing in all_mailings if mailing.is_paused or mailing.created_at <= created_before]
         matching = [mailing for mailing in matching if mailing.count(states)]
         titles = [mailing.title for mailing in matching]
         return (
@@ -43,7 +37,7 @@ def iter_mailing_todos(context: DashboardContext) -> Iterable[TodoItem]:
             len(matching),
         )
 
-    count, titles, _mailings = summarize(MessageState.WAITING, created_before=context.now - _SENDING_GRACE_PERIOD)
+    count, titles, _mailings = summarize(MessageState.WAITING, created_before=now - _SENDING_GRACE_PERIOD)
     if count:
         title = ngettext("{count} e-mail has not left yet", "{count} e-mails have not left yet", count)
         yield TodoItem(

@@ -1,17 +1,23 @@
-"""Build the dashboard items for label projects."""
+"""Give the home page the projects to review, notify and follow up."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.routes import ProjectRoute, RequestProjectNewsRoute
-from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.core.routes import (
+    ProjectRoute,
+    RequestProjectNewsRoute,
+)
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    Urgency,
+)
 
 _AHEAD_DAYS, _URGENT_DAYS = 7, 2
 _TITLE_BY_STAGE = {
@@ -22,13 +28,13 @@ _TITLE_BY_STAGE = {
 }
 
 
-def iter_project_todos(context: DashboardContext) -> Iterable[TodoItem]:
+def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Iterator[TodoItem]:
     """Yield to-do items for project reviews, opinions to notify and follow-ups.
 
     A review appears from a week before its deadline until the call for projects closes.
     """
-    today, to_notify, to_follow_up = context.today, defaultdict(list), []
-    for project in context.projects:
+    to_notify, to_follow_up = defaultdict(list), []
+    for project in all_projects:
         stage, due_on = project.stage, project.due_on
         if stage is ProjectStage.TO_NOTIFY and project.current_opinion is not None:
             to_notify[project.current_opinion.meeting_id].append(project)

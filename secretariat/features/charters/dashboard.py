@@ -1,19 +1,25 @@
-"""Build the dashboard item for the threshold above which lobbying must be declared (NET-44)."""
+"""Warn on the home page about the threshold above which lobbying must be declared (NET-44)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterator
+from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.core.routes import ChartersRoute
+from secretariat.core.routes import (
+    ChartersRoute,
+)
+from secretariat.features.charters.rows import LobbyingSummary
 from secretariat.features.charters.text import format_lobbying_status
-from secretariat.features.dashboard.todos import DashboardContext, TodoItem, Urgency
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    Urgency,
+)
 
 
-def iter_lobbying_todos(context: DashboardContext) -> Iterable[TodoItem]:
+def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item once a person nears or exceeds the HATVP lobbying threshold."""
-    lobbying = context.lobbying
     if lobbying is not None and lobbying.is_near_limit:
         yield TodoItem(
             key="lobbying",
@@ -24,7 +30,7 @@ def iter_lobbying_todos(context: DashboardContext) -> Iterable[TodoItem]:
             title=_("See to the registration with the HATVP")
             if lobbying.is_over_limit
             else _("The threshold of the HATVP is near"),
-            when=_("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, context.today))
+            when=_("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, today))
             if lobbying.is_over_limit
             else "",
             verb=_("See"),

@@ -23,31 +23,36 @@ from secretariat.core.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, compute_membership_period
-from secretariat.features.dashboard.todos import DashboardContext, MemberFigures, TodoOwner, Urgency
-from secretariat.features.dashboard.todos.key_figures import compute_event_figures, compute_member_figures
-from secretariat.features.dashboard.todos.todo_list import build_todo_list
-from secretariat.features.dashboard.todos.upcoming_dates import list_upcoming_dates
+from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
+from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
 from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
+from secretariat.features.events.dashboard import build_events_figure, iter_event_dates, iter_event_todos
 from secretariat.features.events.rows import RegistrationCounts
 from secretariat.features.events.rules import EventMode, EventStatus
+from secretariat.features.mail.dashboard import iter_mailing_todos
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.dashboard import (
+    build_convocation_todo,
+    iter_live_meeting_todos,
+    iter_meeting_dates,
+    iter_minutes_todos,
+)
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
+from secretariat.features.member_directory.dashboard import MemberFigures, compute_member_figures, iter_member_todos
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.newsletter.dashboard import iter_newsletter_todos
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
+from secretariat.hookspecs.dashboard import MonthChart, TodoItem, TodoOwner, Urgency
 
 TODAY = date(2027, 6, 1)
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
-BLANK = DashboardContext(
-    now=NOON,
-    period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
-    members=MemberFigures(count=10),
-    recipient_counts={},
-)
+
+PERIOD = compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY)
 
 
 @pytest.fixture(autouse=True)
@@ -128,7 +133,9 @@ def _event(on: date, **changes: Any) -> Any:
 
 
 def test_nothing_to_do_gives_no_line() -> None:
-    assert build_todo_list(BLANK) == ()
+    assert list(iter_member_todos(MemberFigures(count=10))) == []
+    assert list(iter_call_todos(_campaign(), PERIOD, (), TODAY)) == []
+    assert _list_debt_todos() == []
 
 
 @pytest.mark.parametrize(
@@ -142,7 +149,8 @@ def test_nothing_to_do_gives_no_line() -> None:
     ],
 )
 def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: Urgency, when: str) -> None:
-    (line,) = build_todo_list(replace(BLANK, drafts=(_draft(days),), recipient_counts={1: 178}))
+    line = build_convocation_todo(_draft(days), 178, TODAY)
+    assert line is not None
     assert line.urgency is urgency
     assert line.when.startswith(when)
     assert "178 membres à convoquer" in line.detail
@@ -153,22 +161,21 @@ def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: 
 def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:
     """MEETINGS-18: on the day the first page did not offer it."""
     day = (_meeting(TODAY, state=MeetingState.CONVENED), _meeting(TODAY, id=2, state=MeetingState.CLOSED))
-    lines = build_todo_list(replace(BLANK, meetings=day))
-    (line,) = [line for line in lines if isinstance(line.route, LiveMeetingRoute)]
+    (line,) = iter_live_meeting_todos(day, TODAY)
     assert (line.route, line.when) == (LiveMeetingRoute(1), "18\u00a0h\u00a030")
 
 
 def test_dues_that_were_called_are_on_the_first_page_until_their_calls_are_written() -> None:
     detail = _campaign()
     cast(Any, detail.campaign).sent_on = None
-    (line,) = build_todo_list(replace(BLANK, campaign=detail))
+    (line,) = iter_call_todos(detail, PERIOD, (), TODAY)
     assert line.route == SendDuesCallRoute(2027)
     written = SimpleNamespace(kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0)
-    assert build_todo_list(replace(BLANK, campaign=detail, mailings=cast(Any, (written,)))) == ()
+    assert list(iter_call_todos(detail, PERIOD, cast(Any, (written,)), TODAY)) == []
 
 
 def test_convocations_far_ahead_are_not_listed() -> None:
-    assert build_todo_list(replace(BLANK, drafts=(_draft(61),))) == ()
+    assert build_convocation_todo(_draft(61), 178, TODAY) is None
 
 
 def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
@@ -192,13 +199,13 @@ def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
     return replace(row, **changes)
 
 
-def _owing(*rows: DebtRow) -> DashboardContext:
-    return replace(BLANK, debts=DebtsDetail(rows=rows, label="2027", currency="EUR", on=TODAY))
+def _list_debt_todos(*rows: DebtRow) -> list[TodoItem]:
+    return list(iter_debt_todos(DebtsDetail(rows=rows, label="2027", currency="EUR", on=TODAY)))
 
 
 def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
     """DUES-03: who owes what, every year together; those of before stay when another year is called."""
-    (line,) = build_todo_list(_owing(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6))
+    (line,) = _list_debt_todos(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6)
     assert line.urgency is Urgency.URGENT
     assert line.owner is TodoOwner.TREASURER
     assert line.title == "14 adhérents en retard à relancer"
@@ -209,16 +216,16 @@ def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
 
 def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
     reminded = _debt(2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1))
-    (line,) = build_todo_list(_owing(*[reminded] * 8))
+    (line,) = _list_debt_todos(*[reminded] * 8)
     assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard, pas de relance aujourd’hui")
     assert "Prochaine relance à partir du 1er" in line.detail
-    (line,) = build_todo_list(_owing(*[reminded] * 7, _debt(2027, 600, 30)))
+    (line,) = _list_debt_todos(*[reminded] * 7, _debt(2027, 600, 30))
     assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")
     assert line.detail.startswith("600,00")
 
 
 def test_formal_notices_have_their_own_line() -> None:
-    lines = build_todo_list(_owing(_debt(2027, 600, 30), *[_debt(2026, 600, 400, level=ReminderLevel.NOTICE)] * 2))
+    lines = _list_debt_todos(_debt(2027, 600, 30), *[_debt(2026, 600, 400, level=ReminderLevel.NOTICE)] * 2)
     assert [(line.title[0], line.route) for line in lines] == [
         ("1", SendRemindersRoute()),
         ("2", SendFormalNoticeRoute()),
@@ -226,13 +233,13 @@ def test_formal_notices_have_their_own_line() -> None:
 
 
 def test_a_year_without_campaign_asks_for_the_call() -> None:
-    (line,) = build_todo_list(replace(BLANK, campaign=_campaign(campaign=None, campaigns=())))
+    (line,) = iter_call_todos(_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY)
     assert line.title == "Appeler les cotisations 2027"
 
 
 def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
-    late = replace(BLANK, now=NOON.replace(month=12), campaign=_campaign())
-    assert [line.key for line in build_todo_list(late)] == ["call-next"]
+    lines = iter_call_todos(_campaign(), PERIOD, (), TODAY.replace(month=12))
+    assert [line.key for line in lines] == ["call-next"]
 
 
 @pytest.mark.parametrize(
@@ -244,7 +251,7 @@ def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
 )
 def test_minutes_say_their_next_step(state: MinutesState, expected: str) -> None:
     meeting = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)
-    (line,) = build_todo_list(replace(BLANK, meetings=(meeting,)))
+    (line,) = iter_minutes_todos([meeting], TODAY)
     assert line.title.startswith(expected)
     assert line.urgency is Urgency.TODAY
 
@@ -252,12 +259,12 @@ def test_minutes_say_their_next_step(state: MinutesState, expected: str) -> None
 def test_sealed_minutes_and_cancelled_meetings_ask_for_nothing() -> None:
     done = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=MinutesState.SEALED)
     gone = _meeting(date(2027, 5, 11), state=MeetingState.CANCELLED)
-    assert build_todo_list(replace(BLANK, meetings=(done, gone))) == ()
+    assert [*iter_minutes_todos([done, gone], TODAY), *iter_live_meeting_todos([done, gone], TODAY)] == []
 
 
 def test_an_event_of_today_is_checked_in_and_one_of_this_week_prepared() -> None:
     events = (_event(TODAY), _event(TODAY + timedelta(days=2), id=8), _event(TODAY + timedelta(days=30), id=9))
-    lines = build_todo_list(replace(BLANK, events=events))
+    lines = list(iter_event_todos(events, TODAY))
     assert [(line.urgency, line.route) for line in lines] == [
         (Urgency.TODAY, EventRoute(7)),
         (Urgency.WEEK, EventRoute(8)),
@@ -267,31 +274,28 @@ def test_an_event_of_today_is_checked_in_and_one_of_this_week_prepared() -> None
 
 
 def test_a_cancelled_event_is_not_listed() -> None:
-    assert build_todo_list(replace(BLANK, events=(_event(TODAY, status=EventStatus.CANCELLED),))) == ()
+    assert list(iter_event_todos([_event(TODAY, status=EventStatus.CANCELLED)], TODAY)) == []
 
 
 def test_no_copy_elsewhere_for_fourteen_days_is_reminded() -> None:
     old, recent = TODAY - timedelta(days=21), TODAY - timedelta(days=13)
-    (line,) = build_todo_list(replace(BLANK, copied_on=old))
+    (line,) = iter_backup_todos(old, None, TODAY)
     assert "21 jours" in line.detail
-    assert build_todo_list(replace(BLANK, copied_on=recent, first_used_on=old)) == ()
-    assert [line.key for line in build_todo_list(replace(BLANK, first_used_on=old))] == ["copy"]
-    assert build_todo_list(replace(BLANK, copied_on=old, is_file=False)) == ()
+    assert list(iter_backup_todos(recent, old, TODAY)) == []
+    assert [line.key for line in iter_backup_todos(None, old, TODAY)] == ["copy"]
 
 
 def test_an_empty_association_is_told_to_take_its_file_over() -> None:
-    (line,) = build_todo_list(replace(BLANK, members=MemberFigures()))
+    (line,) = iter_member_todos(MemberFigures())
     assert line.key == "import"
 
 
 def test_urgent_lines_come_first() -> None:
-    facts = replace(
-        BLANK,
-        drafts=(_draft(0),),
-        events=(_event(TODAY),),
-        members=MemberFigures(count=3, candidates=("Bocage",), unreachable_count=2),
-    )
-    assert [line.urgency for line in build_todo_list(facts)] == [
+    convocation = build_convocation_todo(_draft(0), 3, TODAY)
+    assert convocation is not None
+    members = MemberFigures(count=3, candidates=("Bocage",), unreachable_count=2)
+    lines = [*iter_member_todos(members), *iter_event_todos([_event(TODAY)], TODAY), convocation]
+    assert [line.urgency for line in sort_todos(lines)] == [
         Urgency.URGENT,
         Urgency.TODAY,
         Urgency.WEEK,
@@ -338,26 +342,23 @@ def test_events_count_by_month_without_the_cancelled_ones() -> None:
     coming = _event(date(2027, 9, 5))
     gone = _event(date(2027, 9, 6), status=EventStatus.CANCELLED)
     other = _event(date(2026, 9, 6), status=EventStatus.HELD)
-    figures = compute_event_figures([held, coming, gone, other], TODAY)
-    assert (figures.total, figures.held, figures.attendance_count) == (2, 1, 12)
-    assert figures.months[0] == figures.months[8] == 1
-    assert sum(figures.months) == 2
+    card = build_events_figure([held, coming, gone, other], TODAY)
+    assert (card.figure, card.sentence.split()[0]) == ("1 sur 2", "12")
+    assert isinstance(card.chart, MonthChart)
+    assert card.chart.values == (1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0)
 
 
 def test_the_next_dates_of_one_day_stand_by_their_hour() -> None:
     """WINDOW-14: the assembly of 18 h 30 stood before the breakfast of 8 h 30."""
     day = TODAY + timedelta(days=5)
-    dates = list_upcoming_dates(replace(BLANK, meetings=(_meeting(day),), events=(_event(day),)))
+    dates = select_nearest_dates([*iter_meeting_dates([_meeting(day)], TODAY), *iter_event_dates([_event(day)], TODAY)])
     assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute]
 
 
 def test_the_next_dates_mix_meetings_and_events_in_order() -> None:
-    facts = replace(
-        BLANK,
-        meetings=(_meeting(TODAY + timedelta(days=5), agenda_count=0),),
-        events=(_event(TODAY + timedelta(days=9)), _event(TODAY + timedelta(days=2))),
-    )
-    dates = list_upcoming_dates(facts)
+    meetings = [_meeting(TODAY + timedelta(days=5), agenda_count=0)]
+    events = [_event(TODAY + timedelta(days=9)), _event(TODAY + timedelta(days=2))]
+    dates = select_nearest_dates([*iter_meeting_dates(meetings, TODAY), *iter_event_dates(events, TODAY)])
     assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute, EventRoute]
     assert "ordre du jour à compléter" in dates[1].detail
 
@@ -373,9 +374,7 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
             created_at=NOON - timedelta(minutes=minutes),
             count=lambda states: sum(waiting.get(state, 0) for state in states),
         )
-        return [
-            f"{line.urgency} {line.title}" for line in build_todo_list(replace(BLANK, mailings=cast(Any, (mailing,))))
-        ]
+        return [f"{line.urgency} {line.title}" for line in iter_mailing_todos(cast(Any, (mailing,)), NOON)]
 
     assert lines(2) == []
     assert lines(20) == ["urgent 48 e-mails ne sont pas encore partis"]
@@ -383,6 +382,6 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
 
 def test_the_letter_of_the_week_is_to_be_read_again_before_it_leaves() -> None:
     letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
-    (line,) = build_todo_list(replace(BLANK, letter=letter))
+    (line,) = iter_newsletter_todos(letter)
     assert (line.title, line.detail, line.verb) == ("La lettre est prête", "171 lecteurs", "Relire")
     assert line.route == NewsletterRoute()

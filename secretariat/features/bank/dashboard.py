@@ -1,0 +1,34 @@
+"""Give the home page the bank lines that are not matched yet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import (
+    BankLinesRoute,
+)
+from secretariat.hookspecs.dashboard import (
+    TodoItem,
+    TodoOwner,
+    Urgency,
+)
+
+
+def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item if there are unmatched lines, whose dates are given oldest first."""
+    if days:
+        yield TodoItem(
+            key="bank",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="bank",
+            tone="warn",
+            title=ngettext("{count} bank line not explained", "{count} bank lines not explained", len(days)),
+            detail=_("Until then, what is owed may be wrong"),
+            verb=_("Explain"),
+            route=BankLinesRoute(),
+            when=_("since {day}", day=locale_formatting.format_short_day_month(days[0], today)),
+        )

@@ -1,0 +1,47 @@
+"""Sort what the features give to the home page, and remind the user to copy the file elsewhere."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import BackupsRoute
+from secretariat.hookspecs.dashboard import TodoItem, UpcomingDate, Urgency
+
+_BACKUP_REMINDER_DAYS = 14
+_DATE_COUNT = 3
+
+
+def sort_todos(items: Iterable[TodoItem]) -> tuple[TodoItem, ...]:
+    """Sort to-do items by urgency, late ones first, and otherwise keep their order."""
+    order = list(Urgency)
+    return tuple(sorted(items, key=lambda item: (order.index(item.urgency), not item.is_late)))
+
+
+def select_nearest_dates(dates: Iterable[UpcomingDate]) -> list[UpcomingDate]:
+    """Return the few dates that the page has room for, in chronological order."""
+    return sorted(dates, key=lambda upcoming: (upcoming.on, upcoming.starts))[:_DATE_COUNT]
+
+
+def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item two weeks after the last copy outside this computer or, without any, after the first use."""
+    since = copied_on or first_used_on
+    days = (today - since).days if since is not None else 0
+    if days < _BACKUP_REMINDER_DAYS:
+        return
+    detail = (
+        ngettext("The last copy is {count} day old", "The last copy is {count} days old", days)
+        if copied_on is not None
+        else _("No copy outside this computer has been made yet")
+    )
+    yield TodoItem(
+        key="copy",
+        urgency=Urgency.WEEK,
+        icon="download",
+        tone="neutral",
+        title=_("Copy the file to another place"),
+        detail=detail,
+        verb=_("Copy…"),
+        route=BackupsRoute(),
+    )

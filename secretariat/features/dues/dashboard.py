@@ -1,0 +1,277 @@
+"""Give the home page the dues to call and to collect, the cheques to deposit and the share collected."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    NOTHING,
+    format_money,
+    format_percent,
+    format_short_day_month,
+    join_details,
+)
+from secretariat.core.routes import (
+    CallMissingDuesRoute,
+    DuesRoute,
+    HeadcountsRoute,
+    LateDuesRoute,
+    NewCampaignRoute,
+    NewDepositSlipRoute,
+    NewPaymentRoute,
+    Route,
+    SendDuesCallRoute,
+    SendFormalNoticeRoute,
+    SendRemindersRoute,
+)
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.rows import CampaignDetail, CampaignRow
+from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
+from secretariat.features.dues.rows.declared_headcounts import HeadcountTally
+from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.headcount_corrections import REQUEST
+from secretariat.features.dues.rules.reminder_schedule import CALL
+from secretariat.features.dues.text import format_held_cheque, format_signed_money
+from secretariat.features.mail.rows import MailingRow
+from secretariat.hookspecs.dashboard import (
+    ChartShare,
+    KeyFigure,
+    ShareChart,
+    TodoItem,
+    TodoOwner,
+    Urgency,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+_PREPARE_DAYS = 45
+
+
+def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
+    """Yield to-do items for today's reminders and formal notices, or else one that counts late members."""
+    to_remind, to_warn = (debts.list_debtors_to_remind(is_notice=is_notice) for is_notice in (False, True))
+    if to_remind:
+        title = ngettext("{count} late member to remind", "{count} late members to remind", len(to_remind))
+        yield _build_letters_todo("late", title, to_remind, debts, pgettext("dues", "Remind"), SendRemindersRoute())
+    if to_warn:
+        title = ngettext("{count} formal notice to send", "{count} formal notices to send", len(to_warn))
+        yield _build_letters_todo("notice", title, to_warn, debts, _("Write"), SendFormalNoticeRoute())
+    if not (to_remind or to_warn) and (late := [row for row in debts.rows if row.late]):
+        coming = (
+            _("Next reminder from {day}", day=format_short_day_month(debts.next_on, debts.on)) if debts.next_on else ""
+        )
+        yield TodoItem(
+            key="late",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="clock",
+            tone="neutral",
+            title=ngettext(
+                "{count} late member, no reminder today", "{count} late members, no reminder today", len(late)
+            ),
+            detail=join_details(_format_overdue_total(late, debts), coming),
+            verb=_("See"),
+            route=LateDuesRoute(),
+        )
+
+
+def _build_letters_todo(
+    key: str, title: str, rows: Sequence[DebtRow], debts: DebtsDetail, verb: str, route: Route
+) -> TodoItem:
+    years = sorted({due.label for row in rows for due in row.dues if due.overdue})
+    return TodoItem(
+        key=key,
+        urgency=Urgency.URGENT,
+        owner=TodoOwner.TREASURER,
+        icon="alert",
+        tone="bad",
+        title=title,
+        detail=join_details(_format_overdue_total(rows, debts), ", ".join(years)),
+        is_late=True,
+        verb=verb,
+        route=route,
+        when=_("since {day}", day=format_short_day_month(min(row.since for row in rows), debts.on)),
+    )
+
+
+def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
+    return _("{amount} late", amount=format_money(sum((row.late for row in rows), ZERO), debts.currency))
+
+
+def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for the calls for dues and for the headcounts that they depend on."""
+    detail, mailings = app.dues.campaign_detail(None, today), app.outbox.mailings()
+    yield from iter_call_todos(detail, app.association.period(), mailings, today)
+    yield from _iter_headcount_todos(detail, app.dues.headcount_tally(), mailings, today)
+
+
+def iter_call_todos(
+    detail: CampaignDetail, period: MembershipPeriod, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
+    """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
+    latest = max((campaign.year for campaign in detail.campaigns), default=None)
+    if (campaign := detail.campaign) is not None and _needs_call_letters(campaign, mailings, today):
+        title = _("Send the calls for the {year} dues", year=campaign.label)
+        yield TodoItem(
+            key="calls",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="send",
+            tone="warn",
+            title=title,
+            detail=_("Nobody was told yet"),
+            verb=_("Write"),
+            route=SendDuesCallRoute(campaign.year),
+        )
+    if detail.campaign is not None and detail.uncalled_count and detail.campaign.is_open:
+        yield TodoItem(
+            key="uncalled",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="user",
+            tone="info",
+            title=ngettext("{count} member not called yet", "{count} members not called yet", detail.uncalled_count),
+            detail=detail.campaign.label,
+            verb=_("Call"),
+            route=CallMissingDuesRoute(),
+        )
+    if detail.has_members and (latest is None or latest < period.year):
+        yield TodoItem(
+            key="call",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="euro",
+            tone="warn",
+            title=_("Call the dues of {year}", year=period.label),
+            detail=_(
+                "The membership year began on {day}",
+                day=format_short_day_month(period.starts_on),
+            ),
+            verb=_("Prepare"),
+            route=NewCampaignRoute(),
+        )
+    elif detail.has_members and latest == period.year:
+        days_left = (period.ends_on - today).days
+        if days_left <= _PREPARE_DAYS:
+            yield TodoItem(
+                key="call-next",
+                urgency=Urgency.WEEK,
+                owner=TodoOwner.TREASURER,
+                icon="euro",
+                tone="info",
+                title=_("Prepare the call of dues of next year"),
+                detail=_("The year ends on {day}", day=format_short_day_month(period.ends_on)),
+                verb=_("Prepare"),
+                route=NewCampaignRoute(),
+            )
+
+
+def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], today: date) -> bool:
+    """Return whether an open campaign is not yet past its due date and no call letter was written."""
+    is_written = any(mailing.kind == CALL and mailing.about_id == campaign.id for mailing in mailings)
+    return campaign.is_open and campaign.sent_on is None and today <= campaign.due_on and not is_written
+
+
+def _iter_headcount_todos(
+    campaign_detail: CampaignDetail, headcounts: HeadcountTally, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
+    """Yield a to-do item for dues to correct after headcount changes, or else for missing headcounts.
+
+    Headcounts arrive with payments, so they count as missing from the due date until a request is sent.
+    """
+    if (campaign := campaign_detail.campaign) is None:
+        return
+    to_correct, missing_count = headcounts.to_correct, headcounts.silent_count
+    is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
+    if to_correct.count:
+        title = ngettext(
+            "{count} call to correct: the headcount changed",
+            "{count} calls to correct: the headcounts changed",
+            to_correct.count,
+        )
+        detail = f"{format_signed_money(to_correct.amount, campaign_detail.currency)} · {campaign.label}"
+    elif missing_count and campaign.is_open and campaign.due_on < today <= campaign.ends_on and not is_request_sent:
+        title = ngettext(
+            "{count} headcount was not given again", "{count} headcounts were not given again", missing_count
+        )
+        detail = _("The dues of {year} keep the former ones", year=campaign.label)
+    else:
+        return
+    yield TodoItem(
+        key="headcounts",
+        urgency=Urgency.TODAY if to_correct.count else Urgency.WEEK,
+        owner=TodoOwner.TREASURER,
+        icon="people",
+        tone="info",
+        title=title,
+        detail=detail,
+        verb=_("See"),
+        route=HeadcountsRoute(),
+    )
+
+
+def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for the cheques to deposit and for those kept until a date that is near."""
+    if waiting.since is not None:
+        yield TodoItem(
+            key="cheques",
+            urgency=Urgency.TODAY if (today - waiting.since).days >= 7 else Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="cheque",
+            tone="warn",
+            title=ngettext(
+                "{count} cheque to bring to the bank", "{count} cheques to bring to the bank", len(waiting.ids)
+            ),
+            detail=format_money(waiting.total, waiting.currency),
+            when=_("since {day}", day=format_short_day_month(waiting.since, today)),
+            verb=_("Make the slip"),
+            route=NewDepositSlipRoute(),
+        )
+    for cheque in waiting.kept:
+        if cheque.spare or (cheque.until - today).days <= 7:
+            yield TodoItem(
+                key=f"kept:{cheque.id}",
+                urgency=Urgency.TODAY if cheque.until <= today else Urgency.WEEK,
+                owner=TodoOwner.TREASURER,
+                icon="clock",
+                tone="warn" if cheque.spare else "info",
+                title=_("Kept cheque of {name}", name=cheque.name),
+                detail=format_held_cheque(cheque, today, waiting.currency),
+                verb=_("See"),
+                route=NewPaymentRoute(),
+                when=format_short_day_month(cheque.until, today),
+            )
+
+
+def build_dues_figure(detail: CampaignDetail) -> KeyFigure:
+    """Build the card that shows how much of the current campaign is collected."""
+    if detail.campaign is None:
+        sentence = _("No dues have been called yet")
+        chart = ShareChart(total=1, description=sentence)
+        return KeyFigure(title=_("Dues"), figure=NOTHING, sentence=sentence, chart=chart, route=DuesRoute())
+    figures, currency = detail.figures, detail.currency
+    sentence = _(
+        "{collected} of {called}",
+        collected=format_money(figures.collected.amount, currency),
+        called=format_money(figures.called.amount, currency),
+    )
+    late = _("{amount} late", amount=format_money(figures.late.amount, currency))
+    to_come = _("{amount} to come", amount=format_money(figures.to_come.amount, currency))
+    shares = (
+        ChartShare(value=float(figures.collected.amount), token="ok_fill"),
+        ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else to_come),
+        ChartShare(value=float(figures.late.amount), token="bad_fill", text=late if figures.late.amount else ""),
+    )
+    return KeyFigure(
+        title=_("Dues {year}", year=detail.campaign.year),
+        figure=format_percent(figures.share),
+        sentence=sentence,
+        chart=ShareChart(shares=shares, description=f"{sentence}, {late}"),
+        route=DuesRoute(),
+    )

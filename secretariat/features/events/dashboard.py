@@ -1,0 +1,156 @@
+"""Give the home page the events to prepare, the tickets to refund and the count of events held."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, timedelta
+from itertools import groupby
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
+from secretariat.core.routes import (
+    EventRoute,
+    EventsRoute,
+)
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.features.events.rules import EventMode, EventStatus
+from secretariat.features.events.rules.ticket_prices_and_balances import ZERO
+from secretariat.hookspecs.dashboard import (
+    KeyFigure,
+    MonthChart,
+    TodoItem,
+    TodoOwner,
+    UpcomingDate,
+    Urgency,
+)
+
+_IGNORED_EVENT_STATUSES = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
+_MAX_EVENTS_TO_PREPARE = 2  # the others appear under the upcoming dates
+
+
+def iter_event_todos(events: Iterable[EventRow], today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for today's events and for the first ones of the coming week."""
+    week = today + timedelta(days=7)
+    prepared = 0
+    for event in sorted(events, key=lambda row: row.starts_at):
+        if event.status in _IGNORED_EVENT_STATUSES or event.ends_on < today or event.starts_on > week:
+            continue
+        is_today = event.starts_on <= today <= event.ends_on
+        if is_today and event.status is not EventStatus.HELD:
+            yield TodoItem(
+                key=f"event:{event.id}",
+                urgency=Urgency.TODAY,
+                icon="scan",
+                tone="info",
+                title=_("Check people in: {title}", title=event.title),
+                detail=_format_event_summary(event),
+                when=locale_formatting.format_time(event.starts_at.time()),
+                verb=_("Check people in"),
+                route=EventRoute(event.id),
+            )
+        elif not is_today and event.counts.expected + event.counts.waiting and prepared < _MAX_EVENTS_TO_PREPARE:
+            prepared += 1
+            yield TodoItem(
+                key=f"event:{event.id}",
+                urgency=Urgency.WEEK,
+                icon="calendar",
+                tone="info",
+                title=_("Prepare: {title}", title=event.title),
+                detail=_format_event_summary(event),
+                when=_format_upcoming_date(event.starts_on, today),
+                verb=_("Open"),
+                route=EventRoute(event.id),
+            )
+
+
+def iter_refund_todos(refunds_due: Iterable[RegistrationBalanceRow], today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item for each event with registrations to refund."""
+    for event_id, group in groupby(refunds_due, key=lambda registration: registration.event_id):
+        registrations = list(group)
+        amount = locale_formatting.format_money(
+            -sum((registration.left for registration in registrations), ZERO), registrations[0].currency
+        )
+        names = ", ".join(registration.name for registration in registrations[:2]) + ("…" if registrations[2:] else "")
+        yield TodoItem(
+            key=f"refund:{event_id}",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="euro",
+            tone="warn",
+            title=_("Give {amount} back: {title}", amount=amount, title=registrations[0].title),
+            detail=join_details(names, locale_formatting.format_short_day_month(registrations[0].held_on, today)),
+            verb=_("Open"),
+            route=EventRoute(event_id),
+        )
+
+
+def iter_event_dates(events: Iterable[EventRow], today: date) -> Iterator[UpcomingDate]:
+    """Yield the events planned after today."""
+    for event in events:
+        if event.starts_on > today and event.status not in _IGNORED_EVENT_STATUSES:
+            yield UpcomingDate(
+                on=event.starts_on,
+                starts=event.starts_at.time(),
+                title=event.title,
+                detail=_format_event_summary(event, with_time=True),
+                tone="ok" if event.mode is EventMode.REMOTE else "warn",
+                route=EventRoute(event.id),
+            )
+
+
+def _format_upcoming_date(day: date, today: date) -> str:
+    """Format a date as « jeu. 3 » within the next week, otherwise as « 12 juin »."""
+    if today < day < today + timedelta(days=7):
+        return f"{locale_formatting.format_weekday(day)[:3]}.{locale_formatting.NO_BREAK}{day.day}"
+    return locale_formatting.format_short_day_month(day, today)
+
+
+def _format_event_summary(event: EventRow, *, with_time: bool = False) -> str:
+    """Format an event's location and attendance on one line, optionally after its start time."""
+    location = _("by video") if event.mode is EventMode.REMOTE and not event.place else event.place
+    counts = event.counts
+    people = ""
+    if counts.registered:
+        people = (
+            ngettext(
+                "{count} present of {registered}",
+                "{count} present of {registered}",
+                counts.present,
+                registered=counts.registered,
+            )
+            if counts.present
+            else ngettext("{count} registered", "{count} registered", counts.registered)
+        )
+    return join_details(locale_formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
+
+
+def build_events_figure(events: Iterable[EventRow], today: date) -> KeyFigure:
+    """Count this year's events and attendance, ignoring cancelled, postponed and draft events."""
+    year_events = [
+        event for event in events if event.starts_on.year == today.year and event.status not in _IGNORED_EVENT_STATUSES
+    ]
+    months = [0] * 12
+    for event in year_events:
+        months[event.starts_on.month - 1] += 1
+    held = [event for event in year_events if event.status is EventStatus.HELD]
+    attendance_count = sum(event.counts.present for event in held)
+    number = locale_formatting.format_number
+    first_days = (date(today.year, month, 1) for month in range(1, 13))
+    return KeyFigure(
+        title=_("Events held"),
+        figure=_("{held} of {total}", held=number(len(held)), total=number(len(year_events))),
+        sentence=ngettext(
+            "{count} attendance", "{count} attendances", attendance_count, shown=number(attendance_count)
+        ),
+        chart=MonthChart(
+            values=tuple(months),
+            labels=tuple(locale_formatting.format_month_year(day)[0].upper() for day in first_days),
+            past_count=today.month - 1 + (today.day > 15),
+            description=_(
+                "{held} events held of {total} in {year}", held=len(held), total=len(year_events), year=today.year
+            ),
+        ),
+        route=EventsRoute(),
+    )

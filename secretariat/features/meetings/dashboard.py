@@ -1,0 +1,381 @@
+"""Give the home page the meetings to prepare, hold and write up, and the figures of the next assembly."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
+from secretariat.core.routes import (
+    CommitteesRoute,
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MeetingRoute,
+    MeetingsRoute,
+    MeetingStep,
+    StatutesRoute,
+)
+from secretariat.features.association.rules import ASSEMBLIES, Territory
+from secretariat.features.committees.rows import DeclarationRow
+from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
+from secretariat.features.meetings.decisions.rows import DecisionRow
+from secretariat.features.meetings.planning.rows import MeetingPlan
+from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
+from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
+from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
+from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS
+from secretariat.features.meetings.statutes.text import format_unanswered_count
+from secretariat.features.meetings.text import format_notice_period
+from secretariat.hookspecs.dashboard import (
+    ChartShare,
+    KeyFigure,
+    ShareChart,
+    TodoItem,
+    UpcomingDate,
+    Urgency,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+_SOON_DAYS = 2
+_DEADLINE_AHEAD_DAYS = 7
+_CONVOCATION_AHEAD_DAYS = 60
+_MAX_MEETINGS_TO_CONVENE = 6
+_UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
+_DECLARATION_URGENT = timedelta(days=14)
+_MAX_OVERDUE = timedelta(days=92)  # after this, assume the change was declared outside the program
+_ICON_AND_TITLE_BY_STEP = {
+    PlanningStep.DOCUMENTS: ("file", lambda title: _("Complete the documents: {title}", title=title)),
+    PlanningStep.CANDIDACIES: ("usercheck", lambda title: _("Close the candidacies: {title}", title=title)),
+    PlanningStep.PROXIES: ("sign", lambda title: _("Collect the proxies: {title}", title=title)),
+}
+
+
+def load_meeting_todos(app: Application, today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for today's meetings, the convocations to send, other deadlines and late decisions."""
+    meetings = app.meetings.meetings()
+    yield from iter_live_meeting_todos(meetings, today)
+    for meeting in list_meetings_to_convene(meetings, today):
+        count = meeting.unconvened_count or app.meetings.recipient_count(meeting.id)
+        if item := build_convocation_todo(app.meetings.detail(meeting.id), count, today):
+            yield item
+    yield from iter_preparation_todos(app.planning.plans(), app.decisions.overdue_decisions(today), today)
+
+
+def list_meetings_to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
+    """Return the nearest meetings (six at most) for which somebody is still to be convened."""
+    waiting = [
+        meeting
+        for meeting in meetings
+        if meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and meeting.held_on >= today)
+    ]
+    return sorted(waiting, key=lambda meeting: meeting.held_on)[:_MAX_MEETINGS_TO_CONVENE]
+
+
+def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item for each meeting that is open or to be held today."""
+    for meeting in meetings:
+        is_open = meeting.state is MeetingState.OPEN
+        if not is_open and (meeting.held_on != today or meeting.state not in _UPCOMING_STATES):
+            continue
+        yield TodoItem(
+            key=f"sitting:{meeting.id}",
+            urgency=Urgency.TODAY,
+            icon="vote",
+            tone="info",
+            title=(_("Go on with the sitting: {title}") if is_open else _("Hold the sitting: {title}")).format(
+                title=meeting.title
+            ),
+            detail=meeting.place or (_("by video") if meeting.has_video else ""),
+            when=locale_formatting.format_time(meeting.starts),
+            verb=_("Open"),
+            route=LiveMeetingRoute(meeting.id),
+        )
+
+
+def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> TodoItem | None:
+    """Return the to-do item for convening ``count`` members, or None if the meeting is past or far ahead."""
+    days_left = meeting.sending.days_left
+    if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today:
+        return None
+    if days_left < 0 and meeting.sending.is_advised:
+        when, urgency = _("without waiting"), Urgency.URGENT
+    elif days_left < 0:
+        when, urgency = (
+            _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on)),
+            Urgency.URGENT,
+        )
+    elif days_left == 0:
+        when, urgency = _("last day"), Urgency.URGENT
+    else:
+        when = _("until {date}", date=locale_formatting.format_short_day_month(meeting.sending.last_on))
+        urgency = Urgency.URGENT if days_left <= _SOON_DAYS else Urgency.TODAY if days_left <= 7 else Urgency.WEEK
+    notice = (
+        ngettext("{count} clear day", "{count} clear days", meeting.sending.notice_days)
+        if meeting.sending.is_clear
+        else ngettext("{count} day of notice", "{count} days of notice", meeting.sending.notice_days)
+    )
+    if meeting.sending.is_advised or meeting.sending.months:
+        notice = format_notice_period(meeting.sending)
+        notice = _("{text} (advised)", text=notice) if meeting.sending.is_advised else notice
+    recipients_text = ngettext("{count} member to convene", "{count} members to convene", count)
+    is_late = urgency is Urgency.URGENT
+    return TodoItem(
+        key=f"convene:{meeting.id}",
+        urgency=urgency,
+        icon="send",
+        tone="bad" if is_late else "warn",
+        title=_("Convene: {title}", title=meeting.title),
+        detail=join_details(recipients_text, notice),
+        when=when,
+        is_late=is_late,
+        verb=_("Convene"),
+        route=MeetingRoute(meeting.id, MeetingStep.CONVENE),
+    )
+
+
+def iter_preparation_todos(
+    plans: Iterable[MeetingPlan], late_decisions: Sequence[DecisionRow], today: date
+) -> Iterator[TodoItem]:
+    """Yield to-do items for meeting deadlines that are missed or within a week, and for late decisions.
+
+    Sending the convocations has its own item.
+    """
+    for plan in plans:
+        for deadline in plan.deadlines:
+            if deadline.step in _ICON_AND_TITLE_BY_STEP and not deadline.is_advisory and _is_due(deadline):
+                yield _build_deadline_todo(plan, deadline)
+    if late_decisions:
+        first = late_decisions[0]
+        yield TodoItem(
+            key="decisions",
+            urgency=Urgency.URGENT,
+            icon="clock",
+            tone="bad",
+            title=ngettext("{count} decision is late", "{count} decisions are late", len(late_decisions)),
+            detail=join_details(first.text.split("\n")[0], first.responsible),
+            when=_("since {day}", day=locale_formatting.format_short_day_month(first.due_on, today))
+            if first.due_on
+            else "",
+            is_late=True,
+            verb=_("Follow up"),
+            route=DecisionsRoute(only_late=True),
+        )
+
+
+def _is_due(deadline: MeetingDeadline) -> bool:
+    if deadline.status is DeadlineStatus.COMING:
+        return deadline.days_left <= _DEADLINE_AHEAD_DAYS
+    return deadline.status in (DeadlineStatus.LATE, DeadlineStatus.TODAY)
+
+
+def _build_deadline_todo(plan: MeetingPlan, deadline: MeetingDeadline) -> TodoItem:
+    icon, title = _ICON_AND_TITLE_BY_STEP[deadline.step]
+    is_late = deadline.status is DeadlineStatus.LATE
+    is_soon = is_late or deadline.days_left <= _SOON_DAYS
+    counts = {PlanningStep.CANDIDACIES: plan.candidate_count, PlanningStep.PROXIES: plan.proxy_count}
+    count = counts.get(deadline.step)
+    received = ngettext("{count} received", "{count} received", count) if count is not None else ""
+    return TodoItem(
+        key=f"{deadline.step.value}:{plan.meeting_id}",
+        urgency=Urgency.URGENT if is_late else Urgency.TODAY if is_soon else Urgency.WEEK,
+        icon=icon,
+        tone="bad" if is_late else "warn",
+        title=title(plan.title),
+        detail=join_details(received, format_deadline_rule(deadline, plan.held_on)),
+        when=format_deadline_status(deadline),
+        is_late=is_late,
+        verb=_("Open"),
+        route=MeetingRoute(plan.meeting_id),
+    )
+
+
+def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item for each meeting of the last year whose minutes are not finished."""
+    steps = {
+        MinutesState.NONE: (_("Write the minutes: {title}"), _("Nothing has been written yet"), _("Write")),
+        MinutesState.DRAFT: (_("Finish the minutes: {title}"), _("A draft waits"), _("Go on")),
+    }
+    oldest = today - timedelta(days=365)
+    for meeting in meetings:
+        is_over = meeting.state is MeetingState.CLOSED or (meeting.is_past and meeting.state is MeetingState.CONVENED)
+        if not is_over or meeting.minutes_state not in steps or meeting.held_on < oldest:
+            continue
+        title, reason, verb = steps[meeting.minutes_state]
+        days = (today - meeting.held_on).days
+        yield TodoItem(
+            key=f"minutes:{meeting.id}",
+            urgency=Urgency.TODAY if days <= 31 else Urgency.WEEK,
+            icon="sign",
+            tone="warn",
+            title=title.format(title=meeting.title),
+            detail=join_details(
+                reason,
+                _("meeting of {day}", day=locale_formatting.format_short_day_month(meeting.held_on, today)),
+            ),
+            verb=verb,
+            route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
+        )
+
+
+def iter_statutes_todos(open_count: int) -> Iterator[TodoItem]:
+    """Yield a to-do item while questions about the statutes are unanswered."""
+    if open_count:
+        is_begun = open_count < len(QUESTIONS)
+        yield TodoItem(
+            key="statutes",
+            urgency=Urgency.WEEK,
+            icon="vote",
+            tone="info",
+            title=_("Say what your statutes provide"),
+            detail=format_unanswered_count(open_count) + " " + _("Until then, the law applies."),
+            verb=_("Resume") if is_begun else _("Answer"),
+            route=StatutesRoute(),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingDeclaration:
+    """Hold a change not yet declared to the prefecture, and its deadline."""
+
+    changed_on: date
+    due_on: date
+    is_late: bool
+    has_officers: bool
+    has_statutes: bool
+
+
+def find_pending_declaration(
+    declarations: Iterable[DeclarationRow], amended_on: Iterable[date], territory: Territory, today: date
+) -> PendingDeclaration | None:
+    """Return the oldest undeclared change of officers or statutes, or None.
+
+    A declaration also covers all earlier changes.
+    """
+    rows, amended = tuple(declarations), set(amended_on)
+    declared_until = max((row.changed_on for row in rows if row.declared_on is not None), default=date.min)
+    officer_change_dates = {row.changed_on for row in rows}
+    for day in sorted(officer_change_dates | amended):
+        deadline = compute_declaration_deadline(day, territory)
+        if declared_until < day <= today <= deadline.rolled + _MAX_OVERDUE:
+            return PendingDeclaration(
+                changed_on=day,
+                due_on=deadline.target,
+                is_late=deadline.rolled < today,
+                has_officers=day in officer_change_dates,
+                has_statutes=day in amended,
+            )
+    return None
+
+
+def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
+    """Yield the to-do item for a pending declaration; it opens the meeting's minutes, or else the committees."""
+    amended_on = (adoption.held_on for adoption in app.statutes.interview().adoptions if adoption.number is not None)
+    territory = app.association.detail().territory
+    if (due := find_pending_declaration(app.committees.declarations(), amended_on, territory, today)) is None:
+        return
+    same_day_meetings = (row for row in app.meetings.meetings() if row.held_on == due.changed_on)
+    meeting = next((row for row in same_day_meetings if due.has_statutes or row.minutes_state in LOCKED_MINUTES), None)
+    change_text = _("New statutes") if not due.has_officers else _("Change of officers")
+    change_text = _("New statutes and change of officers") if due.has_officers and due.has_statutes else change_text
+    day = locale_formatting.format_short_day_month(due.due_on, today)
+    yield TodoItem(
+        key="prefecture",
+        urgency=Urgency.URGENT if due.due_on - today <= _DECLARATION_URGENT else Urgency.WEEK,
+        icon="bank",
+        tone="bad" if due.is_late else "warn",
+        title=_("Declare to the prefecture"),
+        detail=_("{what} of {date}", what=change_text, date=locale_formatting.format_date(due.changed_on)),
+        when=_("since {day}", day=day) if due.is_late else _("by {date}", date=day),
+        is_late=due.is_late,
+        verb=_("Prepare"),
+        route=CommitteesRoute() if meeting is None else MeetingRoute(meeting.id, MeetingStep.MINUTES),
+    )
+
+
+def iter_meeting_dates(meetings: Iterable[MeetingRow], today: date) -> Iterator[UpcomingDate]:
+    """Yield the meetings planned after today."""
+    for meeting in meetings:
+        if meeting.held_on > today and meeting.state in _UPCOMING_STATES:
+            yield UpcomingDate(
+                on=meeting.held_on,
+                starts=meeting.starts,
+                title=meeting.title,
+                detail=join_details(
+                    locale_formatting.format_time(meeting.starts),
+                    meeting.place or (_("by video") if meeting.has_video else ""),
+                    "" if meeting.agenda_count else _("agenda to be completed"),
+                ),
+                tone="plum",
+                route=MeetingRoute(meeting.id),
+            )
+
+
+def _find_next_assembly(meetings: Iterable[MeetingRow], today: date) -> MeetingRow | None:
+    """Return the nearest general assembly that is not over, or None."""
+    coming = [
+        meeting
+        for meeting in meetings
+        if meeting.kind in ASSEMBLIES
+        and meeting.held_on >= today
+        and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.OPEN)
+    ]
+    return min(coming, key=lambda meeting: meeting.held_on, default=None)
+
+
+def load_assembly_figure(app: Application, today: date) -> KeyFigure:
+    """Load the countdown to the next general assembly and its quorum: as announced, then as checked in."""
+    assembly = _find_next_assembly(app.meetings.meetings(), today)
+    if assembly is None:
+        return KeyFigure(
+            title=_("Next general meeting"),
+            figure=locale_formatting.NOTHING,
+            sentence=_("None is planned"),
+            chart=ShareChart(total=1, description=_("None is planned")),
+            route=MeetingsRoute(),
+        )
+    live_meeting = app.live_meeting.detail(assembly.id)
+    figures, moment = live_meeting.figures, live_meeting.snapshot()
+    if live_meeting.movements:
+        quorum = moment.quorum
+        present_count, proxy_count = quorum.room + quorum.remote, len(moment.all_represented)
+        proxy_weight, counted, needed = quorum.represented, quorum.counted, quorum.threshold
+    else:
+        presences = live_meeting.meeting.presences
+        votes = {elector.party_id: elector.votes for elector in live_meeting.electors}
+        givers = [proxy.giver_id for proxy in moment.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES]
+        present_count = presences.get(AttendanceStatus.PRESENT, 0) + presences.get(AttendanceStatus.REMOTE, 0)
+        proxy_count, proxy_weight = len(givers), sum(figures.weigh(giver, votes.get(giver, 0)) for giver in givers)
+        counted, needed = present_count + proxy_weight, figures.threshold
+    if needed is None:
+        sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
+    elif live_meeting.movements:
+        sentence = _("Quorum: {counted} there, {needed} required", counted=counted, needed=needed)
+    else:
+        sentence = _("{announced} announced, {needed} required", announced=counted, needed=needed)
+    days_left = (assembly.held_on - today).days
+    shares = (
+        ChartShare(
+            value=present_count, token="info_fill", text=ngettext("{count} present", "{count} present", present_count)
+        ),
+        ChartShare(
+            value=proxy_weight, token="plum_fill", text=ngettext("{count} proxy", "{count} proxies", proxy_count)
+        ),
+    )
+    total = max(figures.voter_count + len(figures.non_voter_ids), 1)
+    return KeyFigure(
+        title=_("General meeting of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)),
+        figure=_("D − {days}", days=days_left) if days_left else _("Today"),
+        sentence=sentence,
+        tone="" if needed is None else "ok" if counted >= needed else "warn",
+        chart=ShareChart(shares=shares, total=total, mark=needed, description=sentence),
+        route=MeetingRoute(assembly.id),
+    )

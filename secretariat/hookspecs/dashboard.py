@@ -1,0 +1,130 @@
+"""Declare the hooks that fill the home page (« Accueil »).
+
+Each contributed function runs alone in the database thread, and again when a table that it read changes. It receives
+the application and the current time in the association's zone.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import date, datetime, time
+from typing import TYPE_CHECKING
+
+from secretariat.core.registry import Hook
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.core.routes import Route
+
+
+class Urgency(enum.StrEnum):
+    """List the groups of the to-do list, in display order."""
+
+    URGENT = "urgent"
+    TODAY = "today"
+    WEEK = "week"
+
+
+class TodoOwner(enum.StrEnum):
+    """Name the officer responsible for a to-do item."""
+
+    SECRETARY = "secretary"
+    TREASURER = "treasurer"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TodoItem:
+    """Hold one dashboard to-do item; ``verb`` labels the button that opens ``route``."""
+
+    key: str
+    urgency: Urgency
+    owner: TodoOwner = TodoOwner.SECRETARY
+    icon: str
+    tone: str
+    title: str
+    detail: str = ""
+    when: str = ""
+    is_late: bool = False
+    verb: str
+    route: Route
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UpcomingDate:
+    """Hold an upcoming meeting or event; ``tone`` is the colour of its marker."""
+
+    on: date
+    starts: time
+    title: str
+    detail: str
+    tone: str
+    route: Route
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TrendChart:
+    """Describe a line through values, oldest first. Screen readers say ``description``."""
+
+    values: tuple[int, ...]
+    description: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MonthChart:
+    """Describe one bar for each month of a year, of which ``past_count`` are over."""
+
+    values: tuple[int, ...]
+    labels: tuple[str, ...]
+    past_count: int
+    description: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChartShare:
+    """Describe a segment of a bar; ``token`` names its colour. It is in the legend if it has a ``text``."""
+
+    value: float
+    token: str
+    text: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShareChart:
+    """Describe a bar cut into shares of ``total`` (by default their sum), with a tick at ``mark``."""
+
+    shares: tuple[ChartShare, ...] = ()
+    total: float | None = None
+    mark: float | None = None
+    description: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeyFigure:
+    """Hold the texts and the chart of a figure's card, which opens ``route``. ``tone`` colours the sentence."""
+
+    title: str
+    figure: str
+    sentence: str
+    tone: str = ""
+    chart: TrendChart | MonthChart | ShareChart
+    route: Route
+
+
+@dataclass(frozen=True, slots=True)
+class KeyFigureSource:
+    """Declare a figure's card under a unique key."""
+
+    key: str
+    load: Callable[[Application, datetime], KeyFigure]
+
+
+TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook()
+"""List what the user has to do. Items are sorted by urgency, late ones first, then by the ``order`` of their source."""
+
+UPCOMING_DATES: Hook[Callable[[Application, datetime], Iterable[UpcomingDate]]] = Hook()
+"""List dates after today, in any order; the page shows the nearest."""
+
+KEY_FIGURES: Hook[KeyFigureSource] = Hook()
+"""Add a card to the key figures."""

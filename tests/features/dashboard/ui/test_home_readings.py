@@ -1,0 +1,95 @@
+"""What the home page reads, and when."""
+
+from __future__ import annotations
+
+import shutil
+import threading
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.core.routes import MembersRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.dashboard.ui.todo_card import TodoCard
+from secretariat.features.dues.service import DuesService
+from secretariat.features.events.service import EventsService
+from secretariat.features.meetings.planning.service import MeetingPlanningService
+from secretariat.features.privacy.service import PrivacyService
+from secretariat.features.tasks.commands import SaveTask
+from secretariat.features.tasks.service import NotesService
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.dashboard import load_todos
+from tests.helpers.ui.windows import settle
+
+WATCHED = {
+    "tasks": NotesService,
+    "year_rows": EventsService,
+    "plans": MeetingPlanningService,
+    "debts_detail": DuesService,
+    "reminders": PrivacyService,
+    "show_items": TodoCard,
+}
+
+
+@pytest.fixture
+def calls(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
+    """Count the calls of a few readings of the page, and the times that its to-do list is filled."""
+    counter = Counter[str]()
+
+    def count(name: str, method: Callable[..., Any]) -> Callable[..., Any]:
+        def counted(*arguments: Any, **options: Any) -> Any:
+            counter[name] += 1
+            return method(*arguments, **options)
+
+        return counted
+
+    for name, owner in WATCHED.items():
+        monkeypatch.setattr(owner, name, count(name, getattr(owner, name)))
+    return counter
+
+
+def test_a_start_reads_each_source_once(calls: Counter[str], opened: MainWindow) -> None:
+    """SPD-04: the mail sender's first round, with nothing to send, caused a second reading."""
+    assert calls == dict.fromkeys(WATCHED, 1)
+
+
+def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[str], opened: MainWindow) -> None:
+    """SPD-02: any change made the page read everything again."""
+    calls.clear()
+    opened.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
+    settle(opened)
+    assert calls.keys() - {"show_items"} == {"tasks"}
+
+
+def test_leaving_the_page_drops_the_readings_that_have_not_begun(
+    calls: Counter[str], window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    show_opened = MainWindow.show_opened
+
+    def leave_at_once(*arguments: Any, **options: Any) -> None:
+        is_left = threading.Event()
+        window.context.runner.submit(lambda _progress: is_left.wait())  # stands for a reading under way
+        show_opened(*arguments, **options)
+        window.go_to(MembersRoute())
+        is_left.set()
+
+    monkeypatch.setattr(MainWindow, "show_opened", leave_at_once)
+    window.open_target(str(shutil.copy(demonstration, home / "demo.secretariat")))
+    settle(window)
+    assert (calls["plans"], calls["reminders"]) == (0, 0)
+
+
+def test_a_feature_that_is_off_gives_no_todo(demonstration: Path, home: Path) -> None:
+    app = bootstrap.open_association(shutil.copy(demonstration, home / "demo.secretariat"), Settings())
+
+    def list_routes() -> set[str]:
+        return {type(item.route).__name__ for item in load_todos(app)}
+
+    assert "GrantsRoute" in list_routes()
+    app.association.set_feature_enabled("grants", False)
+    assert "GrantsRoute" not in list_routes()
+    app.store.close()
