@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
     from secretariat.features.mail.accounts import MailAccount
     from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
+    from secretariat.features.mail.draft_files import DraftFiles
     from secretariat.features.mail.rows import DeliveryResult
     from secretariat.features.mail.sender import MailSender
     from secretariat.features.mail.service import OutboxService
@@ -54,7 +55,6 @@ if TYPE_CHECKING:
     from secretariat.features.members.service import MembersService
     from secretariat.features.members.service.membership_cards import CardsService, PrintedCards
     from secretariat.features.merge.service import MergeService
-    from secretariat.features.newsletter.service import NewsletterService
     from secretariat.features.press.service import PressService
     from secretariat.features.press.service.release_documents import PressDocumentsService
     from secretariat.features.privacy.service import PrivacyService
@@ -85,13 +85,6 @@ class Application:
         are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
     related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
-    outbox: OutboxService = lazy_service(
-        "features.mail.service:OutboxService",
-        on_queued="features.mail.mail_merge_and_queueing:on_mailing_queued",
-        stale_check="features.mail.stale_mail:find_stale_reason",
-        on_sent="features.mail.mail_merge_and_queueing:on_mailing_sent",
-    )
-    newsletter: NewsletterService = lazy_service("features.newsletter.service:NewsletterService")
     projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
     charters: ChartersService = lazy_service("features.charters.service:ChartersService")
     charter_documents: CharterDocumentsService = lazy_service(
@@ -102,14 +95,6 @@ class Application:
         "features.press.service.release_documents:PressDocumentsService",
     )
     recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
-
-    # Mailing functions, imported lazily and bound as methods: each takes the application as first argument.
-    queue_mailing = lazy_import("features.mail.mail_merge_and_queueing:queue_mailing")
-    send_test_email = lazy_import("features.mail.mail_merge_and_queueing:send_test_email")
-    write_drafts = lazy_import("features.mail.mail_merge_and_queueing:write_drafts")
-    withdraw_mailing = lazy_import("features.mail.mail_merge_and_queueing:withdraw_mailing")
-    print_resent_letters = lazy_import("features.mail.letter_reprinting:print_resent_letters")
-    print_letters = lazy_import("features.mail.letter_reprinting:print_letters")
 
     def __init__(self, store: Store) -> None:
         self.store = store
@@ -123,7 +108,6 @@ class Application:
             zone=lambda: self.zone,
         )
         self.accounts: Callable[[], Sequence[MailAccount]] = tuple  # the mail accounts of this workstation
-        self.drafts: dict[int, list[Path]] = {}  # draft files written in this session, by mailing id
         self._services: dict[object, Any] = {}
         self._is_closed = False
 
@@ -324,12 +308,23 @@ class Application:
         return log
 
     @cached_property
+    def outbox(self) -> OutboxService:
+        from secretariat.features.mail.service import OutboxService
+
+        return self.service(OutboxService)
+
+    @cached_property
+    def draft_files(self) -> DraftFiles:
+        from secretariat.features.mail.draft_files import DraftFiles
+
+        return DraftFiles(self.outbox)
+
+    @cached_property
     def mail_sender(self) -> MailSender:
         """Return the sender of this workstation's queued e-mails."""
-        sender: MailSender = lazy_import("features.mail.sender:MailSender")(
-            self.outbox, lambda: self.accounts(), self.clock
-        )
-        return sender
+        from secretariat.features.mail.sender import MailSender
+
+        return MailSender(self.outbox, lambda: self.accounts(), self.clock)
 
     def deliver(self, progress: Progress | None = None) -> DeliveryResult:
         """Send the e-mails that are due from this workstation; cancelling stops after the current message."""
@@ -338,10 +333,9 @@ class Application:
     @cached_property
     def mail_reader(self) -> BounceAndUnsubscribeScanner:
         """Return the reader of bounces in this workstation's mailboxes."""
-        reader: BounceAndUnsubscribeScanner = lazy_import(
-            "features.mail.bounces_and_unsubscribes:BounceAndUnsubscribeScanner"
-        )(self)
-        return reader
+        from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
+
+        return BounceAndUnsubscribeScanner(self.outbox, lambda: self.accounts(), self.clock)
 
     @property
     def changes(self) -> ChangeFeed:
@@ -364,8 +358,7 @@ class Application:
     def undo(self, entry_id: int | None = None) -> str:
         """Undo the given journal entry, or this workstation's last action, and return its label."""
         label = self.undo_log.undo(entry_id)
-        if self.drafts:
-            lazy_import("features.mail.mail_merge_and_queueing:remove_undone_drafts")(self)
+        self.draft_files.delete_undone()
         return label
 
     def redo(self) -> str:

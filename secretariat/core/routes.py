@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 
@@ -433,6 +433,20 @@ class TemplatesRoute(MailRoute):
 class ComposerRoute(Route):
     """Compose a personalised mailing. Used directly, it opens a letter without recipients."""
 
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        """Return the ids of the members, payments, etc. that set this letter's draft apart from others."""
+        return ()
+
+    @property
+    def preselected_ids(self) -> tuple[int, ...]:
+        """Return the party ids of the recipients to tick; empty means all."""
+        return ()
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        """Return the route to the same recipients with another template, for routes that offer several."""
+        return self
+
 
 @dataclass(frozen=True)
 class WriteToMembersRoute(ComposerRoute):
@@ -450,6 +464,13 @@ class WriteToMembersRoute(ComposerRoute):
     draft: str = ""
     enclosing: str = ""
     by_email: bool = False
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        return replace(self, kind=kind)
 
 
 @dataclass(frozen=True)
@@ -470,6 +491,14 @@ class SendConvocationRoute(ComposerRoute):
     meeting_id: int
     is_erratum: bool = False
     party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+    @property
+    def preselected_ids(self) -> tuple[int, ...]:
+        return self.party_ids
 
 
 @dataclass(frozen=True)
@@ -500,6 +529,10 @@ class SendRemindersRoute(ComposerRoute):
 
     party_ids: tuple[int, ...] = ()
 
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
 
 @dataclass(frozen=True)
 class SendFormalNoticeRoute(SendRemindersRoute):
@@ -512,12 +545,20 @@ class SendReceiptsRoute(ComposerRoute):
 
     payment_ids: tuple[int, ...]
 
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.payment_ids
+
 
 @dataclass(frozen=True)
 class SendInvoicesRoute(ComposerRoute):
     """Compose the mailing of issued invoices or credit notes."""
 
     invoice_ids: tuple[int, ...]
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.invoice_ids
 
 
 @dataclass(frozen=True)
@@ -527,6 +568,10 @@ class SendDuesCertificatesRoute(ComposerRoute):
     year: int
     party_ids: tuple[int, ...] = ()
 
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
 
 @dataclass(frozen=True)
 class WriteToParticipantsRoute(ComposerRoute):
@@ -535,6 +580,9 @@ class WriteToParticipantsRoute(ComposerRoute):
     event_id: int
     kind: str = ""
     registration_ids: tuple[int, ...] = ()
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        return replace(self, kind=kind)
 
 
 @dataclass(frozen=True)

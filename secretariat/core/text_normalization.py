@@ -349,3 +349,7 @@ def _split_without_legal_form(name: str) -> list[str]:
 @lru_cache(maxsize=16_384)
 def _word_key(word: str) -> str:
     return re.sub(r"[\W_]", "", normalize(word))
+
+
+def capitalise_first(text: str) -> str:
+    return text[:1].upper() + text[1:]

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, tzinfo
-from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -19,7 +18,8 @@ from secretariat.ui.theme import Theme
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.mail.ui.background_sender import BackgroundMailSender
+
+T = TypeVar("T")
 
 
 class UiChangeFeed(QObject):
@@ -105,6 +105,7 @@ class UiContext:
     ask_save: Callable[..., Path | None] = _ask_save
     ask: Callable[..., bool] = _ask
     go_to: Callable[[Route], None] = lambda _route: None
+    _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
 
     @property
     def opened(self) -> Application:
@@ -112,12 +113,12 @@ class UiContext:
         assert self.app is not None
         return self.app
 
-    @cached_property
-    def mail_sender(self) -> BackgroundMailSender:
-        """Return the background sender of queued e-mails."""
-        from secretariat.features.mail.ui.background_sender import BackgroundMailSender
-
-        return BackgroundMailSender(self, self.runner)
+    def shared(self, shared_class: Callable[[UiContext], T]) -> T:
+        """Return this window's single instance of a feature's class, creating it on first use."""
+        if shared_class not in self._shared:
+            self._shared[shared_class] = shared_class(self)
+        instance: T = self._shared[shared_class]
+        return instance
 
     def to_local_time(self, instant: datetime) -> datetime:
         """Convert an instant to the association's time zone, regardless of the computer's."""

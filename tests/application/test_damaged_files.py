@@ -57,6 +57,7 @@ from secretariat.features.evoting.rules.import_preview import VoteImportOptions,
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.members.models import Membership
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table
@@ -411,7 +412,7 @@ def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) ->
     def read(data: bytes) -> None:
         with suppress(UnknownReaderError):
             assert app.outbox.import_bounce_report(data) is None
-            assert app.newsletter.process_unsubscribe_reply(data) is None
+            assert app.service(NewsletterService).process_unsubscribe_reply(data) is None
 
     tried(kind, MESSAGES[kind], read)
 

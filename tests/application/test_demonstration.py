@@ -29,6 +29,7 @@ from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.rules import IssueState
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.recurrence.rules import NthWeekday
 from secretariat.features.recurrence.rules.date_proposals import propose_season, suggest_season
 from secretariat.features.reports.rules import ReportCard
@@ -246,12 +247,12 @@ def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: A
 
 
 def test_last_weeks_letter_was_sent_and_this_weeks_fits_on_one_page(shown: Application) -> None:
-    letters = shown.newsletter.letters()
+    letters = shown.service(NewsletterService).letters()
     issue = letters.issue
     assert (issue.reader_count, issue.refusing_count) == (171, 13)
     assert Counter(addressee.channel for addressee in letters.addressees) == {Channel.EMAIL: 146, Channel.PAPER: 25}
     assert all(tender.reader_count > 20 for tender in issue.tenders)
-    assert shown.newsletter.issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
+    assert shown.service(NewsletterService).issue(issue.week - timedelta(weeks=1)).state is IssueState.SENT
     pages = io.BytesIO()
     letters.write_pages(pages, letters.addressees[:12], ())
     assert len(pypdf.PdfReader(pages).pages) == 12

@@ -10,6 +10,7 @@ from sqlalchemy import select, text
 from secretariat.application import Application
 from secretariat.db.attachments import store_attachment
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
@@ -88,7 +89,7 @@ def send_minutes(app: Application, text: Correspondence, count: int | None = Non
         addressee.party_id for addressee in text.addressees if addressee.email and addressee.exclusion_reason is None
     ][:count]
     ticked = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
-    mailing: int = app.queue_mailing(text, dict.fromkeys(recipients, (Channel.EMAIL,)), enclosures=ticked)
+    mailing: int = queue_mailing(app, text, dict.fromkeys(recipients, (Channel.EMAIL,)), enclosures=ticked)
     return mailing
 
 

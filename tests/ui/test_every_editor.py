@@ -160,6 +160,7 @@ from secretariat.features.members.models import Category, College, Contact, Cust
 from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.models import Tender
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.press.models import PressContact
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
@@ -338,8 +339,10 @@ def edit_in_bodies(which: str) -> Open:
 def edit_tender(window: MainWindow) -> int:
     app, page = an_application(window), window.page("mail")
     window.go_to(NewsletterRoute())
-    if not app.newsletter.issue().tenders:
-        app.newsletter.save_tender(SaveTender(title="Audit", link="https://marches.example", domains=("Audit",)))
+    if not app.service(NewsletterService).issue().tenders:
+        app.service(NewsletterService).save_tender(
+            SaveTender(title="Audit", link="https://marches.example", domains=("Audit",))
+        )
     settle(window)
     assert isinstance(page, MailPage)
     tender = page.newsletter.issue.tenders[0]

@@ -24,6 +24,7 @@ from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import WrongPasswordError
 from secretariat.features.association.commands import CreateAssociation, SetTemplate
 from secretariat.features.association.ui.identity_settings import IdentitySection
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -392,7 +393,9 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
     opened: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ended: list[bool] = []
-    monkeypatch.setattr(opened.context.mail_sender, "stop", lambda: ended.append(opened.context.app is not None))
+    monkeypatch.setattr(
+        opened.context.shared(BackgroundMailSender), "stop", lambda: ended.append(opened.context.app is not None)
+    )
     app = opened.context.opened
     opened.leave_association()
     app.close_without_backup()

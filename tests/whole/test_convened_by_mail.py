@@ -16,6 +16,7 @@ from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.rows import ConvocationProgress
@@ -49,7 +50,8 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
         credentials.save_password(mail_account.keyring_key, PASSWORD)
         app.accounts = lambda: (mail_account,)
         letters = tmp_path / "lettres.pdf"
-        mailing = app.queue_mailing(
+        mailing = queue_mailing(
+            app,
             text,
             {recipient.party_id: (recipient.channel,) for recipient in readers},
             enclosures=keys,

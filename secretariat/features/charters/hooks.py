@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ChartersRoute
+from secretariat.core.routes import ChartersRoute, ComposerRoute, RequestSignaturesRoute, SendSignatureCertificatesRoute
 from secretariat.features.charters import FEATURE
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
@@ -26,6 +28,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -93,3 +96,23 @@ def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.charters.service import ChartersService
 
     return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())
+
+
+@MAILING_KINDS.implement(FEATURE, order=70)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.charters.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case SendSignatureCertificatesRoute(charter_id, only):
+            return app.charter_documents.build_certificates(charter_id, only)
+        case RequestSignaturesRoute(charter_id, only):
+            return app.charter_documents.build_requests(charter_id, only)
+    return None
+
+
+MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))

@@ -2,15 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import DuesRoute, DuesScalesRoute, LateDuesRoute, PaymentsRoute
+from secretariat.core.routes import (
+    ComposerRoute,
+    DuesRoute,
+    DuesScalesRoute,
+    LateDuesRoute,
+    PaymentsRoute,
+    RequestHeadcountsRoute,
+    SendDuesCallRoute,
+    SendDuesCertificatesRoute,
+    SendDuesCorrectionsRoute,
+    SendFormalNoticeRoute,
+    SendInvoicesRoute,
+    SendReceiptsRoute,
+    SendRemindersRoute,
+)
 from secretariat.features.association.hookspecs import HAS_AMOUNTS
 from secretariat.features.dues import FEATURE
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.members.hookspecs import LISTED_PAYMENTS, WRITE_OFF_DEBTS, ListedPayments
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
@@ -30,6 +46,7 @@ if TYPE_CHECKING:
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.formats.table_reader import ParsedTable
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -188,3 +205,41 @@ def _load_dues_figure(app: Application, now: datetime) -> KeyFigure:
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)
+
+
+@MAILING_KINDS.implement(FEATURE, order=20)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.dues.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case SendDuesCallRoute(year):
+            return app.dues_letters.prepare_calls(year)
+        case RequestHeadcountsRoute():
+            return app.dues_letters.prepare_headcount_requests()
+        case SendDuesCorrectionsRoute():
+            return app.dues_letters.prepare_corrections()
+        case SendFormalNoticeRoute(party_ids):
+            return app.dues_letters.prepare_formal_notices(party_ids)
+        case SendRemindersRoute(party_ids):
+            return app.dues_letters.prepare_reminders(party_ids)
+        case SendReceiptsRoute(payment_ids):
+            return app.dues_letters.prepare_receipts(payment_ids)
+        case SendInvoicesRoute(invoice_ids):
+            return app.dues_letters.prepare_invoices(invoice_ids)
+        case SendDuesCertificatesRoute(year, party_ids):
+            return app.dues_letters.prepare_certificates(year, party_ids)
+    return None
+
+
+MAILING_TOPICS.add(
+    FEATURE,
+    MailingTopic(
+        table="campaign", label=N_("Dues"), link_label=N_("See the dues"), find_route=lambda _mailing: DuesRoute()
+    ),
+)
+MAILING_TOPICS.add(FEATURE, MailingTopic(table="payment"))

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
-from secretariat.core.routes import EventSettingsRoute, EventsRoute
+from secretariat.core.i18n import N_, ngettext
+from secretariat.core.routes import ComposerRoute, EventRoute, EventSettingsRoute, EventsRoute, WriteToParticipantsRoute
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
@@ -41,6 +43,8 @@ if TYPE_CHECKING:
     from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
     from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
+    from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.features.mail.rows import MailingRow
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
@@ -179,3 +183,38 @@ def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure), order=30)
+
+
+@MAILING_KINDS.implement(FEATURE, order=30)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.events.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case WriteToParticipantsRoute(event_id, kind, only):
+            return app.event_letters.prepare_mailing(event_id, kind, only)
+    return None
+
+
+def _format_recipients(mailing: MailingRow) -> str:
+    from secretariat.features.events.letter_templates import THANKS
+
+    if mailing.kind == THANKS.name:
+        return ngettext("To {count} who came", "To the {count} who came", mailing.reader_count)
+    return ngettext("To {count} guest", "To {count} guests", mailing.reader_count)
+
+
+MAILING_TOPICS.add(
+    FEATURE,
+    MailingTopic(
+        table="event",
+        label=N_("Events"),
+        format_recipients=_format_recipients,
+        link_label=N_("Open the event"),
+        find_route=lambda mailing: EventRoute(mailing.about_id) if mailing.about_id else None,
+    ),
+)

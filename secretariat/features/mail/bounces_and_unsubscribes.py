@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from secretariat.core.clock import Clock
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
 from secretariat.features.mail.accounts import MailAccount, build_mailbox_error
+from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.newsletter.rows import EndedConsent
-from secretariat.features.newsletter.text import parse_unsubscribe_subject
+from secretariat.features.mail.service import OutboxService
 from secretariat.formats.bounce_parser import may_be_bounce, parse_reply_headers
 from secretariat.net.imap_mailbox_reader import ImapMailbox
 from secretariat.net.smtp_client import MailConnectionError
 
 if TYPE_CHECKING:
-    from secretariat.application.facade import Application
+    pass
 
 _INITIAL_LOOKBACK = timedelta(days=30)  # how far back a mailbox is read the first time
 _BATCH_SIZE = 250
@@ -28,10 +29,10 @@ _BATCH_SIZE = 250
 
 @dataclass(frozen=True, slots=True)
 class MailboxScanResult:
-    """Hold the bounced messages, the newsletter opt-outs, and the read errors by account address."""
+    """Hold the bounced messages, the notices of opt-outs, and the read errors by account address."""
 
     messages: list[MessageRow] = field(default_factory=list)
-    ended: list[EndedConsent] = field(default_factory=list)
+    opt_outs: list[str] = field(default_factory=list)
     errors: dict[str, str] = field(default_factory=dict)
 
 
@@ -40,8 +41,8 @@ class BounceAndUnsubscribeScanner:
 
     timeout_s = 120.0
 
-    def __init__(self, app: Application) -> None:
-        self._app = app
+    def __init__(self, outbox: OutboxService, accounts: Callable[[], Sequence[MailAccount]], clock: Clock) -> None:
+        self._outbox, self._accounts, self._clock = outbox, accounts, clock
         self._lock = threading.Lock()
         self._progress = Progress()
 
@@ -55,7 +56,7 @@ class BounceAndUnsubscribeScanner:
         """Record the bounces and unsubscribe requests received since the last scan."""
         self._progress = progress or Progress()
         result = MailboxScanResult()
-        for account in self._app.accounts():
+        for account in self._accounts():
             if account.incoming and account.has_password:
                 try:
                     self._scan_account(account, result)
@@ -87,8 +88,8 @@ class BounceAndUnsubscribeScanner:
 
     def _process_new_messages(self, box: ImapMailbox, mailbox_key: str, result: MailboxScanResult) -> None:
         """Fetch only likely bounces and unsubscribe requests, and save the position for the next scan."""
-        outbox = self._app.outbox
-        numbers = box.search_uids(outbox.load_mailbox_position(mailbox_key), self._app.clock.now() - _INITIAL_LOOKBACK)
+        outbox = self._outbox
+        numbers = box.search_uids(outbox.load_mailbox_position(mailbox_key), self._clock.now() - _INITIAL_LOOKBACK)
         for start in range(0, len(numbers), _BATCH_SIZE):
             block = numbers[start : start + _BATCH_SIZE]
             heads = dict(box.fetch_headers(block))
@@ -96,10 +97,8 @@ class BounceAndUnsubscribeScanner:
                 if may_be_bounce(head):
                     if (row := outbox.import_bounce_report(box.fetch_message(number))) is not None:
                         result.messages.append(row)
-                elif parse_unsubscribe_subject(answer.subject):
+                elif any(handler.matches_subject(answer.subject) for handler in UNSUBSCRIBE_HANDLERS.all()):
                     with suppress(UserError):  # the sender is not a subscriber
-                        if ended := self._app.newsletter.process_unsubscribe_reply(
-                            box.fetch_message(number), is_automatic=True
-                        ):
-                            result.ended.append(ended)
+                        if notice := outbox.import_unsubscribe_reply(box.fetch_message(number), is_automatic=True):
+                            result.opt_outs.append(notice)
             outbox.save_mailbox_position(mailbox_key, block[-1])

@@ -21,18 +21,16 @@ from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.file_names import find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_list, format_short_date, format_time
+from secretariat.core.locale_formatting import format_short_date, format_time
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.rules import Channel
-from secretariat.features.newsletter import cli as newsletter
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.rows import Addressee
-    from secretariat.features.newsletter.rows import EndedConsent
 
 _MAX_REPORT_BYTES = 10_000_000
 
@@ -58,7 +56,6 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("mailing", metavar=_("NUMBER"), type=parse_positive_int)
     report = add_command(mail, "report", read_report, _("read a failure report, or who wants no more letters"))
     report.add_argument("file", metavar="REPORT.eml")
-    newsletter.add_commands(mail)
     add_command(mail, "refusals", read_bounces, _("read the failure reports in the mailbox"), has_json=True)
     account = add_command(mail, "account", set_up_mail_account, _("try an address to send from, and keep it"))
     account.add_argument("address", metavar=_("ADDRESS"))
@@ -181,7 +178,9 @@ def send_again(context: CommandContext, arguments: Any) -> None:
     if not arguments.dry_run:
         outbox.resend([row.id for row in ready], held_s=0)
     if arguments.letters and not arguments.dry_run:
-        context.app.print_resent_letters(arguments.mailing, check_document_path(arguments.letters, ending=".pdf"))
+        from secretariat.features.mail.letter_reprinting import print_resent_letters
+
+        print_resent_letters(context.app, arguments.mailing, check_document_path(arguments.letters, ending=".pdf"))
     if arguments.json:
         echo_json_rows(ready, "party_id name address=present_address")
         return
@@ -199,18 +198,12 @@ def read_report(context: CommandContext, arguments: Any) -> None:
     except OSError as error:
         raise UserError(N_("“{name}” cannot be read: {reason}"), name=arguments.file, reason=error.strerror) from error
     row = context.app.outbox.import_bounce_report(content)
-    if row is None and (opt_out := context.app.newsletter.process_unsubscribe_reply(content)) is not None:
-        _echo_opt_out(opt_out)
+    if row is None and (notice := context.app.outbox.import_unsubscribe_reply(content)):
+        echo(notice)
         return
     if row is None:
         raise UserError(N_("This report speaks of no message that was sent from here."))
     _echo_bounce_reason(row)
-
-
-def _echo_opt_out(opt_out: EndedConsent) -> None:
-    from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
-
-    echo(_(UNSUBSCRIBED_MESSAGES[opt_out.purpose], name=format_list(opt_out.names)))
 
 
 def _echo_bounce_reason(row: MessageRow) -> None:
@@ -229,8 +222,8 @@ def read_bounces(context: CommandContext, arguments: Any) -> None:
     else:
         for row in result.messages:
             _echo_bounce_reason(row)
-        for opt_out in result.ended:
-            _echo_opt_out(opt_out)
+        for notice in result.opt_outs:
+            echo(notice)
         echo(ngettext("{count} e-mail came back", "{count} e-mails came back", len(result.messages)))
     for address, trouble in result.errors.items():
         raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
@@ -283,11 +276,14 @@ def send_letters(
     E-mails use this workstation's first mail account. Without an account they are written as drafts, in a folder beside
     ``target`` or in the working directory.
     """
+    from secretariat.features.mail.mail_merge import queue_mailing
+
     sender = next((account.address for account in app.accounts()), "")
     channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
     count = sum(addressee.channel is Channel.EMAIL for addressee in recipients)
     pdf_path = target if count < len(recipients) else None
-    mailing_id = app.queue_mailing(
+    mailing_id = queue_mailing(
+        app,
         letters,
         channels,
         enclosures=enclosure_keys,
@@ -300,7 +296,7 @@ def send_letters(
         waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
         return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
     folder = find_unused_path((target.parent if target else Path.cwd()) / safe_file_name(letters.mailing_title))
-    app.write_drafts(mailing_id, folder)
+    app.draft_files.write(mailing_id, folder)
     return ngettext(
         "{count} e-mail to send with your mail program: {folder}",
         "{count} e-mails to send with your mail program: {folder}",

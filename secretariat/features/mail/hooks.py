@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_
 from secretariat.core.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.features.mail import FEATURE
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorker
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
@@ -153,3 +155,17 @@ def _load_mailing_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.mail.dashboard import iter_mailing_todos
 
     return iter_mailing_todos(app.outbox.mailings(), now)
+
+
+@MAILING_KINDS.implement(FEATURE, order=50)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.mail.templates import MEMBER_LETTERS
+
+    return MEMBER_LETTERS
+
+
+@BACKGROUND_WORKERS.implement(FEATURE)
+def _get_sender(context: UiContext) -> BackgroundWorker:
+    from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+
+    return context.shared(BackgroundMailSender)

@@ -14,6 +14,7 @@ from secretariat.core.clock import Clock
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.mail.accounts import MailAccount, build_account_error
+from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.resend_guard import SentMailLog
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult
 from secretariat.features.mail.rules import COPY_MAILING_KIND, MessageState, SendingHaltReason
@@ -42,7 +43,6 @@ _HALTS = {
     MailConnectionFault.BUSY: (SendingHaltReason.LIMIT, 15),
 }
 """By connection fault, the reason for pausing delivery and the minutes before the next attempt."""
-_KINDS_WITH_UNSUBSCRIBE = frozenset({"newsletter"})
 _MAX_PACE_S = 60
 
 
@@ -192,7 +192,7 @@ def build_outbox_mail(
 ) -> ComposedMail:
     """Build the e-mail for an outbox message; without ``account``, build a draft with no sender."""
     content, unsubscribe_subject = due.content, _("No more letters")
-    can_unsubscribe = due.kind in _KINDS_WITH_UNSUBSCRIBE or (
+    can_unsubscribe = any(kind.can_unsubscribe for kind in find_mailing_kinds(due.kind)) or (
         due.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page
     )
     return ComposedMail(

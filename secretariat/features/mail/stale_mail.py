@@ -2,66 +2,112 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Iterator
 
-from secretariat.features.charters.queries import (
-    has_answered_signature_request,
-    has_signature_lapsed,
-    is_edition_outdated,
-)
-from secretariat.features.dues.queries.letter_recipients_and_staleness import (
-    has_cancelled_invoice,
-    has_debt_changed,
-    has_new_headcounts,
-    has_reversed_payment,
-)
-from secretariat.features.events.service.event_mailings import is_event_message_stale, is_registration_cancelled
-from secretariat.features.mail.queries import PendingMessage
+from sqlalchemy import bindparam, select
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import is_named_in, split_words
+from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes
+from secretariat.features.mail.hookspecs import find_mailing_kinds
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import PendingMessage, load_message_content
 from secretariat.features.mail.rules import StaleReason
-from secretariat.features.meetings.service.convocations import is_convocation_stale
-from secretariat.features.members.models import Membership
+from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import is_absorbed
-from secretariat.features.members.rules import ENDED
-from secretariat.features.merge.queries.mail_to_deceased import is_for_deceased
-from secretariat.features.newsletter.service import is_newsletter_opted_out
-from secretariat.features.press.queries import has_release_changed, is_release_unwanted
-from secretariat.features.projects.service.letter_and_pdf_generation import is_project_letter_stale
+from secretariat.features.members.rules import ENDED, State
+
+DEATH_RECORDED = N_("Death of {person} recorded")
+"""Only this journal message distinguishes a contact's death from a departure (decision 053)."""
+
+# Built once, on plain columns: these run before every e-mail.
+_contact, _membership, _change = Contact.__table__.c, Membership.__table__.c, journal_change.c
+_LATEST_STATE = select(_membership.state).order_by(_membership.id.desc()).limit(1)
+_STATE_OF_PARTY = _LATEST_STATE.where(_membership.party_id == bindparam("party_id"))
+_CONTACTS_DECEASED_AS_MEMBERS = select(_contact.person_id, _contact.email).where(
+    _contact.organisation_id == bindparam("party_id"),
+    _contact.until.is_(None) | (_contact.until >= bindparam("queued_on")),
+    _LATEST_STATE.where(_membership.party_id == _contact.person_id).scalar_subquery() == State.DECEASED,
+)
+_QUEUING_ENTRY = select(_change.entry_id).where(
+    _change.table_name == Mailing.__tablename__,
+    _change.first_id == bindparam("mailing_id"),
+    _change.operation == "insert",
+)
+_DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
+    journal_entry.c.id > _QUEUING_ENTRY.order_by(_change.entry_id).limit(1).scalar_subquery(),
+    journal_entry.c.message == DEATH_RECORDED,
+    journal_entry.c.kind == "do",
+    journal_entry.c.undone_by.is_(None),
+)
 
 
-def _have_memberships_ended(message: PendingMessage) -> bool:
+def is_for_deceased(message: PendingMessage) -> bool:
+    """Return whether one of the recipients has died, be it a member or the contact addressed at an organisation."""
+    execute = message.session.connection().execute
+    for party_id in message.party_ids:
+        values = {"party_id": party_id, "queued_on": message.mailing.created_at.date()}
+        if execute(_STATE_OF_PARTY, values).scalar() is State.DECEASED:
+            return True
+        for person_id, email in execute(_CONTACTS_DECEASED_AS_MEMBERS, values).all():
+            if _is_addressed_to(message, person_id, email):
+                return True
+    is_for_guest = 0 in message.party_ids
+    return any(
+        person_id in message.party_ids
+        or ((is_for_guest or organisation_id in message.party_ids) and _is_addressed_to(message, person_id, email))
+        for organisation_id, person_id, email in _find_deceased_contacts(message)
+    )
+
+
+def _find_deceased_contacts(message: PendingMessage) -> Iterator[tuple[int, int, str]]:
+    """Yield (organisation id, person id, work e-mail) for each contact whose death was recorded after the queuing.
+
+    Earlier deaths are left out: a successor may have taken over the address.
+    """
+    session = message.session
+    for entry_id in session.connection().scalars(_DEATHS_SINCE_QUEUING, {"mailing_id": message.mailing.id}).all():
+        for change in load_row_changes(session, entry_id):
+            if change.table != Contact.__tablename__ or not change.before:
+                continue
+            if change.operation == "delete":
+                yield change.before["organisation_id"], change.before["person_id"], change.before["email"]
+            elif "until" in change.before and (contact := session.get(Contact, change.first_id)) is not None:
+                yield contact.organisation_id, contact.person_id, contact.email
+
+
+def _is_addressed_to(message: PendingMessage, person_id: int, work_email: str) -> bool:
+    person = message.session.get(Party, person_id)
+    if person is None:
+        return False
+    if "@" in message.address:
+        is_own_address = message.address.casefold() in (work_email.casefold(), person.email.casefold())
+        return is_own_address or _greets_at_general_address(message, person)
+    return is_named_in(person.name, message.address)
+
+
+def _greets_at_general_address(message: PendingMessage, person: Party) -> bool:
+    """Return whether an e-mail goes to the organisation's own address and names the person in its first line."""
+    session = message.session
+    record = session.get(Message, message.message_id) if message.message_id else None
+    if record is None or record.party_id is None:
+        return False
+    organisation = session.get_one(Party, record.party_id)
+    if organisation.email.casefold() != message.address.casefold():
+        return False
+    greeting = load_message_content(session, record).text.partition("\n")[0]
+    return any(
+        is_named_in(name, greeting, ignored=split_words(organisation.name))
+        for name in (person.first_name, person.last_name)
+    )
+
+
+def have_memberships_ended(message: PendingMessage) -> bool:
+    """Return whether all recipients have left the association since the message was queued."""
     ended = Membership.state.in_(ENDED)
     return all(
         message.has_changed(Membership, ended & (Membership.party_id == party_id)) for party_id in message.party_ids
     )
-
-
-_CHECKS_BY_KINDS: Mapping[tuple[str, ...], Mapping[Callable[[PendingMessage], bool], StaleReason]] = {
-    ("convocation", "cancellation"): {is_convocation_stale: StaleReason.MEETING},
-    ("invitation", "event_change"): {is_event_message_stale: StaleReason.EVENT},
-    ("registration", "event_reminder"): {
-        is_event_message_stale: StaleReason.EVENT,
-        is_registration_cancelled: StaleReason.PLACE,
-    },
-    ("dues_call", "dues_correction", "reminder", "formal_notice"): {has_debt_changed: StaleReason.OWED},
-    ("invoice",): {has_cancelled_invoice: StaleReason.OWED, has_debt_changed: StaleReason.OWED},
-    ("copy",): {has_cancelled_invoice: StaleReason.OWED},
-    ("receipt", "payment_certificate"): {has_reversed_payment: StaleReason.PAYMENT},
-    ("headcount_request",): {has_new_headcounts: StaleReason.ANSWERED},
-    ("welcome", "membership_certificate"): {_have_memberships_ended: StaleReason.LEFT},
-    ("newsletter",): {is_newsletter_opted_out: StaleReason.CONSENT},
-    ("project_opinion", "project_news"): {is_project_letter_stale: StaleReason.PROJECT},
-    ("pledge_request",): {
-        is_edition_outdated: StaleReason.TEXT,
-        has_answered_signature_request: StaleReason.ANSWERED,
-        _have_memberships_ended: StaleReason.LEFT,
-    },
-    ("pledge_certificate",): {has_signature_lapsed: StaleReason.SIGNATURE},
-    ("press_release",): {has_release_changed: StaleReason.TEXT, is_release_unwanted: StaleReason.RELEASE},
-    # Never stale: dated documents, free-text letters, and the proxy form, which is only sent with a convocation.
-    ("minutes", "credit_note", "data_answer", "thanks", "letter", "proxy"): {},
-}
-STALE_CHECKS = {kind: checks for kinds, checks in _CHECKS_BY_KINDS.items() for kind in kinds}
-"""By template name, a mapping from each staleness test to the reason reported when the test is true."""
 
 
 def find_stale_reason(message: PendingMessage) -> StaleReason | None:
@@ -70,6 +116,5 @@ def find_stale_reason(message: PendingMessage) -> StaleReason | None:
         return StaleReason.MERGED
     if is_for_deceased(message):
         return StaleReason.DECEASED
-    return next(
-        (reason for applies, reason in STALE_CHECKS.get(message.mailing.kind, {}).items() if applies(message)), None
-    )
+    checks = (check for kind in find_mailing_kinds(message.mailing.kind) for check in kind.stale_checks.items())
+    return next((reason for applies, reason in checks if applies(message)), None)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:
@@ -41,7 +42,7 @@ def print_convocations(
             recipient.party_id: (recipient.channel if recipient.channel.is_posted else Channel.PAPER,)
             for recipient in recipients
         }
-        app.queue_mailing(letters, channels, enclosures=(), letters_to=target, held_s=0, progress=progress)
+        queue_mailing(app, letters, channels, enclosures=(), letters_to=target, held_s=0, progress=progress)
     else:
         letters.write_pages(target, recipients, (), progress)
     left_out = {

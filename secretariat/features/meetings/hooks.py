@@ -2,21 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import (
+    ComposerRoute,
     DecisionsRoute,
     LiveMeetingRoute,
+    MeetingRoute,
     MeetingsRoute,
     MinuteBookRoute,
+    SendConvocationRoute,
+    SendMinutesRoute,
     StatuteSettingsRoute,
     StatutesRoute,
 )
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.meetings import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import (
@@ -57,6 +63,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.dues.rows.scales import AssemblyVotes
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
@@ -331,3 +338,31 @@ def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)
+
+
+@MAILING_KINDS.implement(FEATURE, order=10)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.meetings.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case SendConvocationRoute(meeting_id, is_erratum):
+            return app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
+        case SendMinutesRoute(meeting_id):
+            return app.minute_book.build_minutes_letters(meeting_id)
+    return None
+
+
+MAILING_TOPICS.add(
+    FEATURE,
+    MailingTopic(
+        table="meeting",
+        label=N_("Meetings"),
+        link_label=N_("Open the meeting"),
+        find_route=lambda mailing: MeetingRoute(mailing.about_id) if mailing.about_id else None,
+    ),
+)

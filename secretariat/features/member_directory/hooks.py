@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import MembersImportRoute, MembersRoute
+from secretariat.core.routes import ComposerRoute, MembersImportRoute, MembersRoute, WriteToMembersRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.member_directory import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
@@ -21,6 +23,7 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -94,3 +97,15 @@ def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence | None:
+    if not isinstance(route, WriteToMembersRoute):
+        return None
+    letters = app.member_letters.build_letters((*route.party_ids, *added), route.kind, added)
+    enclosures = tuple(
+        replace(enclosure, is_selected=True) if enclosure.key == route.enclosing else enclosure
+        for enclosure in letters.enclosures
+    )
+    return replace(letters, enclosures=enclosures)

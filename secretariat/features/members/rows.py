@@ -307,3 +307,16 @@ class CardsDraft:
     logo: bytes | None
     year_label: str
     cards: tuple[CardRow, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PayerRow:
+    """Hold a current or former member for the payer selector; ``people`` are an organisation's contacts."""
+
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    search_key: str
+    people: tuple[str, ...] = ()
+    has_left: bool = False

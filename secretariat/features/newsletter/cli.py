@@ -13,10 +13,12 @@ from secretariat.core.locale_formatting import format_list, format_short_date, f
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.commands import SaveTender
+from secretariat.features.newsletter.service import NewsletterService
 
 
-def add_commands(mail: Any) -> None:
+def add_commands(commands: Any) -> None:
     """Register the ``letter`` subcommands under ``mail``."""
+    mail = add_command_group(commands, "mail", _("what is written to people"))
     letter = add_command_group(mail, "letter", _("the letter of the week"))
     show_parser = add_command(
         letter, "show", show_newsletter, _("what the letter says, and to how many"), has_json=True
@@ -40,7 +42,7 @@ def add_commands(mail: Any) -> None:
 
 def show_newsletter(context: CommandContext, arguments: Any) -> None:
     """Print a week's newsletter: its state, reader counts, dates and calls for tenders."""
-    issue = context.app.newsletter.issue(_parse_week(context, arguments))
+    issue = context.app.service(NewsletterService).issue(_parse_week(context, arguments))
     if arguments.json:
         echo_json(issue)
         return
@@ -74,8 +76,10 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
     Uses this workstation's first mail account, or writes drafts if there is none.
     """
     app = context.app
-    letters = app.newsletter.letters(_parse_week(context, arguments)).without_bounced_addresses(
-        app.outbox.bounced_addresses()
+    letters = (
+        app.service(NewsletterService)
+        .letters(_parse_week(context, arguments))
+        .without_bounced_addresses(app.outbox.bounced_addresses())
     )
     recipients = [addressee for addressee in letters.addressees if addressee.exclusion_reason is None]
     postal_count = sum(addressee.channel is not Channel.EMAIL for addressee in recipients)
@@ -113,7 +117,7 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
 
 def add_tender(context: CommandContext, arguments: Any) -> None:
     """Add a call for tenders to the newsletter and print how many readers it concerns."""
-    newsletter = context.app.newsletter
+    newsletter = context.app.service(NewsletterService)
     until = parse_date(arguments.until, DateTense.COMING, context.app.today) if arguments.until else None
     tender_id = newsletter.save_tender(
         SaveTender(title=arguments.title, link=arguments.link, answer_by=until, domains=tuple(arguments.domain))

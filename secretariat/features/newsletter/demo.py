@@ -12,8 +12,10 @@ from secretariat.core.locale_formatting import format_day_month
 from secretariat.demo import sample_names
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.newsletter.commands import SaveTender, SetBlock
 from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id
+from secretariat.features.newsletter.service import NewsletterService
 
 
 def create_demo_tenders(services: Any, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
@@ -22,7 +24,7 @@ def create_demo_tenders(services: Any, profile: DemoProfile, today: date, member
     Only domains in ``member_domains`` are used, because a small demo does not have all of them.
     """
     for rank, (title, page, domains) in enumerate(sample_names.TENDERS, start=4):
-        services.newsletter.save_tender(
+        services.service(NewsletterService).save_tender(
             SaveTender(
                 title=profile.localize(title),
                 link=f"https://marches.example/{profile.localize(page)}",
@@ -44,15 +46,15 @@ def send_last_newsletter(services: Any, today: date) -> None:
     try:
         due = compute_next_assembly_date(today) - timedelta(days=2)
         greeting = sample_names.GREETING.format(day=format_day_month(due))
-        services.newsletter.set_block(
+        services.service(NewsletterService).set_block(
             SetBlock(week=week, block_id=standard_block_id(BlockKind.GREETING), text=greeting)
         )
-        letters = services.newsletter.letters(week)
+        letters = services.service(NewsletterService).letters(week)
         channels = {
             addressee.party_id: (addressee.channel,)
             for addressee in letters.addressees
             if addressee.exclusion_reason is None
         }
-        services.outbox.mark_sent(services.queue_mailing(letters, channels, enclosures=(), held_s=0))
+        services.outbox.mark_sent(queue_mailing(services, letters, channels, enclosures=(), held_s=0))
     finally:
         store.clock = original_clock

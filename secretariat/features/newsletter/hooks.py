@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from types import ModuleType
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.routes import NewsletterRoute
+from secretariat.features.mail.hookspecs import (
+    MAILING_KINDS,
+    MAILING_TOPICS,
+    UNSUBSCRIBE_HANDLERS,
+    MailingKind,
+    MailingTopic,
+    UnsubscribeHandler,
+)
 from secretariat.features.newsletter import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -22,6 +31,7 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.store import Store
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -77,3 +87,49 @@ def _load_newsletter_todos(app: Application, _now: datetime) -> Iterable[TodoIte
     from secretariat.features.newsletter.service import NewsletterService
 
     return iter_newsletter_todos(app.service(NewsletterService).find_unsent_issue())
+
+
+@MAILING_KINDS.implement(FEATURE, order=100)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.mail.rules import StaleReason
+    from secretariat.features.newsletter.service import is_newsletter_opted_out, on_newsletter_queued
+    from secretariat.features.newsletter.text import NEWSLETTER
+
+    return [
+        MailingKind(
+            name=NEWSLETTER.name,
+            stale_checks={is_newsletter_opted_out: StaleReason.CONSENT},
+            on_queued=on_newsletter_queued,
+            can_unsubscribe=True,
+        )
+    ]
+
+
+MAILING_TOPICS.add(FEATURE, MailingTopic(table="issue"))
+
+
+def _is_unsubscribe_subject(subject: str) -> bool:
+    from secretariat.features.newsletter.text import parse_unsubscribe_subject
+
+    return parse_unsubscribe_subject(subject) is not None
+
+
+def _unsubscribe(store: Store, content: bytes, is_automatic: bool) -> str:
+    from secretariat.core.locale_formatting import format_list
+    from secretariat.features.newsletter.service import NewsletterService
+    from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
+
+    ended = NewsletterService(store).process_unsubscribe_reply(content, is_automatic=is_automatic)
+    return _(UNSUBSCRIBED_MESSAGES[ended.purpose], name=format_list(ended.names)) if ended else ""
+
+
+UNSUBSCRIBE_HANDLERS.add(FEATURE, UnsubscribeHandler(matches_subject=_is_unsubscribe_subject, process=_unsubscribe))
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.newsletter import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("mail",), _add_commands), order=55)

@@ -10,6 +10,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.features.press.rows import ReleaseDefaults
 from secretariat.features.press.rules import ContactKind
@@ -142,8 +143,8 @@ def _send_release(services: Any, profile: DemoProfile, on: date) -> int:
         if addressee.exclusion_reason is None
     }
     services.outbox.mark_sent(
-        services.queue_mailing(
-            letters, channels, enclosures=[enclosure.key for enclosure in letters.enclosures], held_s=0
+        queue_mailing(
+            services, letters, channels, enclosures=[enclosure.key for enclosure in letters.enclosures], held_s=0
         )
     )
     return release_id

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import PressRoute
+from secretariat.core.routes import ComposerRoute, PressRoute, SendPressReleaseRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.press import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.database import MODELS
@@ -20,8 +22,10 @@ if TYPE_CHECKING:
 
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -78,3 +82,18 @@ def _load_page() -> Callable[[UiContext], Page]:
 PAGES.add(
     FEATURE, PageSpec(key="press", tab=Tab.MAIL, label=N_("Press"), routes=(PressRoute,), load=_load_page), order=40
 )
+
+
+@MAILING_KINDS.implement(FEATURE, order=80)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.press.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case SendPressReleaseRoute(release_id):
+            return app.press_documents.build_letters(release_id)
+    return None

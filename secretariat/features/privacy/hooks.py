@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.privacy import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
@@ -146,3 +147,12 @@ def _load_privacy_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.privacy.dashboard import iter_privacy_todos
 
     return iter_privacy_todos(app.privacy.reminders(), now.date())
+
+
+@MAILING_KINDS.implement(FEATURE, order=60)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.mail.templates import declare_member_letter
+    from secretariat.features.mail.text.member_templates import DATA_ANSWER
+    from secretariat.features.privacy.mark_requests_answered import mark_access_requests_answered
+
+    return [declare_member_letter(template=DATA_ANSWER, on_sent=mark_access_requests_answered)]

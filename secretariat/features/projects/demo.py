@@ -15,6 +15,7 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import RAPPORTEUR_SEATS, DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.members.rules import State
@@ -217,7 +218,7 @@ class _LabelCommitteeSimulator:
                 if addressee.exclusion_reason is None
             }
             enclosures = [enclosure.key for enclosure in letters.enclosures]
-            services.outbox.mark_sent(services.queue_mailing(letters, channels, enclosures=enclosures, held_s=0))
+            services.outbox.mark_sent(queue_mailing(services, letters, channels, enclosures=enclosures, held_s=0))
 
 
 def _compute_closing_date(held_on: date) -> date:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ProjectsRoute
+from secretariat.core.routes import ComposerRoute, NotifyOpinionsRoute, ProjectsRoute, RequestProjectNewsRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.projects import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
@@ -25,6 +27,7 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -99,3 +102,23 @@ def _load_project_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.projects.service import ProjectsService
 
     return iter_project_todos(app.service(ProjectsService).projects(), now.date())
+
+
+@MAILING_KINDS.implement(FEATURE, order=40)
+def _list_mailing_kinds() -> Sequence[MailingKind]:
+    from secretariat.features.projects.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    match route:
+        case NotifyOpinionsRoute(meeting_id, project_id):
+            return app.projects.build_notifications(meeting_id, project_id)
+        case RequestProjectNewsRoute(project_id):
+            return app.projects.build_news_requests(project_id)
+    return None
+
+
+MAILING_TOPICS.add(FEATURE, MailingTopic(table="project", label=FEATURE.title))

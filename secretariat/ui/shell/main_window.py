@@ -15,6 +15,7 @@ from shiboken6 import isValid
 
 from secretariat.core.i18n import _, list_languages, set_language
 from secretariat.core.workstation_settings import Settings
+from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
@@ -184,7 +185,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler)
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
-        self.context.runner.call_when_database_idle(self.context.mail_sender.start)
+        for get_worker in BACKGROUND_WORKERS.enabled(self.context.features):
+            self.context.runner.call_when_database_idle(get_worker(self.context).start)
 
     def show_summary(self, opened: OpenedAssociation) -> None:
         """Follow the open association's name, year, time zone and features."""
@@ -479,7 +481,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler)
             event.accept()
             return
         if self._is_closing:
-            self.context.mail_sender.close()
+            for get_worker in BACKGROUND_WORKERS.all():
+                get_worker(self.context).close()
             self.context.runner.close()
             event.accept()
             return

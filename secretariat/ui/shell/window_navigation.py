@@ -9,6 +9,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QDialog, QLineEdit, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.page_base import Page
 
 if TYPE_CHECKING:  # routes and tabs are imported once the window is painted
@@ -205,7 +206,8 @@ class WindowPagesMixin:
     def leave_association(self) -> None:
         """Close the pages, stop sending mail and cancel all jobs. The caller must close the database."""
         self.close_pages()
-        self.context.mail_sender.stop()
+        for get_worker in BACKGROUND_WORKERS.all():
+            get_worker(self.context).stop()
         self.context.app = None
         self.context.runner.cancel_all()
 

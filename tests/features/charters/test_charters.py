@@ -18,6 +18,7 @@ from secretariat.features.charters.commands import RecordLobbyingApproach, Recor
 from secretariat.features.charters.rows import SignatoryLine
 from secretariat.features.charters.rules import CharterKind, SignatureStatus
 from secretariat.features.charters.text import format_signature_rate
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddMember, NewMemberData
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules import Channel, Purpose
@@ -78,7 +79,7 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
         for addressee in letters.addressees
         if addressee.exclusion_reason is None
     }
-    mailing = app.queue_mailing(letters, chosen, enclosures=["sheet"], held_s=0)
+    mailing = queue_mailing(app, letters, chosen, enclosures=["sheet"], held_s=0)
     assert not any(line.asked_on for line in app.charters.detail(charter).lines), "written is not sent"
     assert {line.id for line in app.charters.detail(charter).lines if line.has_pending_request} == chosen.keys()
     app.outbox.mark_sent(mailing)

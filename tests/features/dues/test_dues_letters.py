@@ -16,6 +16,7 @@ from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
 from secretariat.features.dues.text.letter_template_types import TEMPLATES
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.text.template_parser import describe_condition, parse_paragraphs
@@ -104,7 +105,7 @@ def test_a_campaign_was_sent_once_everybody_who_owes_has_his_call(app: Applicati
             for addressee in letters.addressees
             if addressee.party_id in party_ids
         }
-        mailing = app.queue_mailing(letters, chosen, enclosures=["letter"])
+        mailing = queue_mailing(app, letters, chosen, enclosures=["letter"])
         app.outbox.mark_sent(mailing)
 
     everybody = [addressee.party_id for addressee in app.dues_letters.prepare_calls(2027).addressees]
@@ -234,10 +235,10 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
 def test_two_seats_never_remind_the_same_members_at_once(app: Application, members: dict[str, int]) -> None:
     mine, theirs = app.dues_letters.prepare_reminders(), app.dues_letters.prepare_reminders()
     chosen = {members["Awa"]: (Channel.EMAIL,)}
-    app.outbox.withdraw(app.queue_mailing(theirs, chosen, enclosures=()))
-    app.queue_mailing(theirs, chosen, enclosures=())
+    app.outbox.withdraw(queue_mailing(app, theirs, chosen, enclosures=()))
+    queue_mailing(app, theirs, chosen, enclosures=())
     with pytest.raises(ConcurrentRemindersError):
-        app.queue_mailing(mine, chosen, enclosures=())
+        queue_mailing(app, mine, chosen, enclosures=())
     assert (
         aside(app.dues_letters.prepare_reminders(), members["Awa"])
         == "la lettre du 1er juin 2027 n’est pas encore partie"
@@ -291,7 +292,7 @@ def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
 
     assert aside(of_all(), awa) == ""
     sent = of_all() if with_others else app.dues_letters.prepare_receipts([first])
-    app.queue_mailing(sent, {awa: [Channel.EMAIL]}, enclosures=())
+    queue_mailing(app, sent, {awa: [Channel.EMAIL]}, enclosures=())
     for letters in (of_all(), app.dues_letters.prepare_receipts([first])):
         assert aside(letters, awa) == "le même courrier reste à partir"
         assert addressee(letters, awa).may_be_included

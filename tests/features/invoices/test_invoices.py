@@ -23,6 +23,7 @@ from secretariat.features.dues.rules import DueLineKind
 from secretariat.features.dues.rules.invoice_tax import Taxation, compute_late_penalty, compute_net_amounts
 from secretariat.features.dues.service.invoices import CannotInvoiceError, InvoiceImmutableError
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState, StaleReason
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
@@ -46,7 +47,7 @@ def numbers(app: Application) -> list[str]:
 
 def send(app: Application, letters: Correspondence, party_id: int) -> int:
     keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
-    return app.queue_mailing(letters, {party_id: (Channel.EMAIL,)}, enclosures=keys, sender=USER, held_s=0)
+    return queue_mailing(app, letters, {party_id: (Channel.EMAIL,)}, enclosures=keys, sender=USER, held_s=0)
 
 
 def accept(app: Application) -> tuple[bytes, ...]:
@@ -243,8 +244,8 @@ def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
     app: Application, members: dict[str, int]
 ) -> None:
     ids = issue(app, members["Écume"])
-    mailing = app.queue_mailing(
-        app.dues_letters.prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
+    mailing = queue_mailing(
+        app, app.dues_letters.prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
     )
     assert not app.outbox.find_stale_letters(mailing)
     commits: list[Changes] = []
@@ -316,7 +317,7 @@ def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
 
 def test_a_reminder_takes_no_other_file_for_the_invoice(app: Application, members: dict[str, int]) -> None:
     letters = app.dues_letters.prepare_invoices(issue(app, members["Écume"]))
-    app.queue_mailing(letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
+    queue_mailing(app, letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
     accept(app)
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
 

@@ -16,10 +16,14 @@ from secretariat.application import Application
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rules import BounceReason, MessageState
+from secretariat.features.members.rules import Purpose
+from secretariat.features.newsletter.service import NewsletterService
+from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
 from secretariat.net import imap_mailbox_reader
 from tests.helpers import bounce_samples
 from tests.helpers.bounce_samples import build_raw_report
@@ -185,7 +189,7 @@ def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Ap
             title="La lettre",
             sender=USER,
             held_s=0,
-            stamp=app.newsletter.letters().stamp,
+            stamp=app.service(NewsletterService).letters().stamp,
             messages=[
                 build_email(add_recipient(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")
             ],
@@ -200,7 +204,7 @@ def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Ap
         }
     )
     result = app.mail_reader.read()
-    assert [opt_out.names for opt_out in result.ended] == [("Abeille",)]
+    assert result.opt_outs == [_(UNSUBSCRIBED_MESSAGES[Purpose.NEWSLETTER], name="Abeille")]
     assert (result.errors, box.opened) == ({}, [1, 2])
     with pytest.raises(UserError):
         app.undo(app.history(limit=1)[0].id)

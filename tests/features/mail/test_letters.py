@@ -16,8 +16,9 @@ from secretariat.features.events.commands import CreateEvent, PostponeEvent, Reg
 from secretariat.features.events.letter_templates import INVITATION
 from secretariat.features.events.letter_templates import TEMPLATES as ABOUT_EVENTS
 from secretariat.features.events.rules import EventMode
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
 from secretariat.features.mail.text.template_engine import EmptyFieldError, TemplateType
-from secretariat.features.member_directory.member_letter_templates import TEMPLATES as TO_MEMBERS
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
@@ -224,7 +225,7 @@ def test_people_of_an_event_that_was_moved_are_told_first(app: Application, even
     text = app.event_letters.prepare_mailing(event_id, "")
     assert text.kind == "event_change"
     assert app.event_letters.prepare_mailing(event_id, "event_reminder").kind == "event_reminder"
-    app.queue_mailing(text, {text.addressees[0].party_id: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+    queue_mailing(app, text, {text.addressees[0].party_id: (Channel.EMAIL,)}, enclosures=(), held_s=0)
     assert app.event_letters.prepare_mailing(event_id, "").kind == "event_reminder"
 
 
@@ -236,8 +237,8 @@ def test_only_members_who_do_not_come_yet_are_invited(app: Application, event_id
 def test_a_guest_whom_the_file_does_not_know_is_written_to_once(app: Application, event_id: int) -> None:
     text = app.event_letters.prepare_mailing(event_id, "registration")
     guest = next(addressee for addressee in text.addressees if addressee.name == "Paul Invité")
-    mailing_id = app.queue_mailing(
-        text, {guest.party_id: (Channel.EMAIL,)}, enclosures=(), sender="", letters_to=None, held_s=0
+    mailing_id = queue_mailing(
+        app, text, {guest.party_id: (Channel.EMAIL,)}, enclosures=(), sender="", letters_to=None, held_s=0
     )
     (message,) = app.outbox.messages(mailing_id)
     assert (message.name, message.address, message.party_id) == ("Paul Invité", "paul@example.org", 0)
@@ -256,7 +257,7 @@ def test_those_who_share_an_address_get_one_message(app: Application, members: d
         app.members.edit_member(EditMember(party_id=party_id, version=version, email="accueil@example.org"))
     text = app.member_letters.build_letters(chosen)
     text = text.with_body(text.body.replace("Écrivez ici votre message", "Nos bureaux déménagent"))
-    mailing = app.queue_mailing(text, dict.fromkeys(chosen, (Channel.EMAIL,)), enclosures=(), sender="a@example.org")
+    mailing = queue_mailing(app, text, dict.fromkeys(chosen, (Channel.EMAIL,)), enclosures=(), sender="a@example.org")
     first, *others = app.outbox.messages(mailing)
     assert len(others) == 2
     assert {message.subject for message in others} == {first.subject}
@@ -270,7 +271,7 @@ def test_a_registered_letter_says_so_on_the_paper_and_in_the_copy_that_is_kept(
 ) -> None:
     ways = {members[WOMAN]: (Channel.REGISTERED,), members[MAN]: (Channel.PAPER,)}
     text = app.member_letters.build_letters(ways, "welcome")
-    mailing = app.queue_mailing(text, ways, enclosures=(), letters_to=tmp_path / "all.pdf")
+    mailing = queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "all.pdf")
     letters = app.outbox.messages(mailing)
     assert [message.channel for message in letters] == [Channel.REGISTERED, Channel.PAPER]
     kept = [PdfReader(BytesIO(app.outbox.message_content(message.id).files[0].content)).pages[0] for message in letters]

@@ -8,9 +8,10 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.mail.hookspecs import MAILING_KINDS
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.mail.stale_mail import STALE_CHECKS
 from secretariat.features.members.commands import AddContact, AddMember, ChangeState, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, State
@@ -75,7 +76,8 @@ def send_all(app: Application) -> list[str]:
 
 def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None:
     marc = add_person(app, "Marc")
-    mailings = {queue_messages(app, build_email(marc, "Marc", ADDRESS)): kind for kind in STALE_CHECKS}
+    kinds = [kind.name for load_kinds in MAILING_KINDS.all() for kind in load_kinds()]
+    mailings = {queue_messages(app, build_email(marc, "Marc", ADDRESS)): kind for kind in kinds}
     with app.store.write("Kinds set") as unit:  # queuing each kind as such would need its meeting, debt or event
         for mailing, kind in mailings.items():
             row = unit.get(Mailing, mailing)
@@ -116,7 +118,7 @@ def test_no_email_leaves_for_a_deceased_member_as_the_contact_of_a_firm(app: App
 def test_a_letter_to_a_deceased_contact_is_flagged_until_the_death_is_undone(app: Application) -> None:
     firm, contact = add_firm(app)
     text = app.member_letters.build_letters([firm]).with_body("Bonjour")
-    mailing = app.queue_mailing(text, {firm: (Channel.PAPER,)}, enclosures=(), sender=USER)
+    mailing = queue_mailing(app, text, {firm: (Channel.PAPER,)}, enclosures=(), sender=USER)
     app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
     assert len(app.outbox.find_stale_letters(mailing)) == 1
     app.undo()

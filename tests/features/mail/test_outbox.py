@@ -18,6 +18,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.mail.rows import ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import COPY_MAILING_KIND, BounceReason, MessageState, ReturnReason
@@ -221,11 +222,11 @@ def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: 
     assert row.is_ready
     app.outbox.resend([row.id])
     target = tmp_path / "lettres.pdf"
-    assert app.print_resent_letters(mailing, target) == 1
+    assert print_resent_letters(app, mailing, target) == 1
     cover, *kept = PdfReader(target).pages
     assert "9 QUAI DE LA SEVRE" in cover.extract_text().upper()
     assert len(kept) == 1
-    assert app.print_letters(mailing, target) == 1
+    assert print_letters(app, mailing, target) == 1
     assert len(PdfReader(target).pages) == 2
 
 
@@ -278,7 +279,7 @@ def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Applic
 
 
 def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:
-    (draft,) = app.write_drafts(_shared(app, sender="")[0], tmp_path)
+    (draft,) = app.draft_files.write(_shared(app, sender="")[0], tmp_path)
     assert all(name in draft.read_text() for name in ("Abeille.pdf", "Balise.pdf"))
 
 
@@ -287,7 +288,7 @@ def test_two_texts_to_one_address_are_two_drafts(app: Application, tmp_path: Pat
     second = replace(
         first, party_id=add_recipient(app, "Balise", "siege@asso.example"), name="Balise", text="Autre somme"
     )
-    assert len(app.write_drafts(queue_messages(app, first, second, sender=""), tmp_path)) == 2
+    assert len(app.draft_files.write(queue_messages(app, first, second, sender=""), tmp_path)) == 2
 
 
 def test_a_shared_e_mail_that_was_kept_as_one_is_copied_to_no_other_address(app: Application) -> None:
@@ -421,7 +422,7 @@ def test_a_refused_e_mail_goes_by_post_once_there_is_an_address(app: Application
     app.outbox.resend([message_id], by_post=True)
     (mailing,) = app.outbox.mailings()
     assert (mailing.emails, mailing.letters) == ({}, {MessageState.PRINTED: 1})
-    app.print_resent_letters(mailing.id, pages)
+    print_resent_letters(app, mailing.id, pages)
     printed = PdfReader(pages).pages[0].extract_text()
     assert all(phrase in printed for phrase in ("79000 NIORT", "Bonjour Abeille"))
     app.outbox.mark_sent(mailing.id)

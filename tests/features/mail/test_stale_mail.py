@@ -17,16 +17,15 @@ from secretariat.features.charters.commands import WithdrawSignature
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.rules import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.rules import StaleReason
 from secretariat.features.mail.sender import MailSender
-from secretariat.features.mail.stale_mail import STALE_CHECKS
-from secretariat.features.mail.template_types_and_examples import TEMPLATES
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.commands import ChangeState, EditMember, SetHeadcount
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules import Channel, State
-from secretariat.features.newsletter.text import NEWSLETTER
+from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
 from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter
@@ -58,7 +57,7 @@ def test_who_pays_before_a_reminder_leaves_is_not_reminded(
     members = create_debtors(app)
     text = app.dues_letters.prepare_reminders()
     chosen = {members[name]: (Channel.EMAIL,) for name in ("Horizon", "Awa", "Yann")}
-    mailing = app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+    mailing = queue_mailing(app, text, chosen, enclosures=(), sender=USER)
     pay(app, members["Horizon"], amount)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 2
@@ -77,7 +76,7 @@ def _convene(app: Application, sample: MeetingSample) -> int:
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
     chosen = {sample.members[name]: (Channel.EMAIL,) for name in ("Abeille", "Doyenne")}
     chosen[sample.members["Tramontane"]] = (Channel.PAPER,)
-    return app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+    return queue_mailing(app, text, chosen, enclosures=(), sender=USER)
 
 
 def test_nobody_is_convened_to_a_meeting_that_was_cancelled(
@@ -128,7 +127,7 @@ def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_take
     text = app.meetings.convocation_letters(sample.meeting_id)
     assert sorted(addressee.name for addressee in text.addressees) == ["Abeille Data", "Doyenne"]
     assert "Annulation" in text.build_letter(text.addressees[0], by_email=True).subject
-    mailing = app.queue_mailing(text, {sample.members["Abeille"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    mailing = queue_mailing(app, text, {sample.members["Abeille"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 1
     assert states(app.outbox.messages(mailing)) == {"Abeille Data": "accepted"}
@@ -137,7 +136,7 @@ def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_take
         for addressee in app.meetings.convocation_letters(sample.meeting_id).addressees
     }
     assert [name for name, aside in had.items() if aside is None] == ["Doyenne"]
-    mailing = app.queue_mailing(text, {sample.members["Doyenne"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    mailing = queue_mailing(app, text, {sample.members["Doyenne"]: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     with app.store.write("It takes place") as unit:
         unit.get(Meeting, sample.meeting_id).state = MeetingState.CONVENED
     clock.instant += timedelta(minutes=1)
@@ -157,7 +156,7 @@ def test_a_reminder_of_an_event_does_not_leave_with_the_day_of_before(
     def remind(kind: str, rank: int) -> int:
         text = app.event_letters.prepare_mailing(event_id, kind)
         chosen = {text.addressees[rank].party_id: (Channel.EMAIL,)}
-        return app.queue_mailing(text, chosen, enclosures=(), sender=USER)
+        return queue_mailing(app, text, chosen, enclosures=(), sender=USER)
 
     mailing = remind("event_reminder", 0)
     clock.instant += timedelta(seconds=10)
@@ -189,7 +188,7 @@ def test_an_address_that_is_corrected_before_an_e_mail_leaves_is_the_one_it_goes
     app: Application, post: MailServer, clock: FixedClock
 ) -> None:
     awa = create_debtors(app)["Awa"]
-    app.queue_mailing(app.dues_letters.prepare_reminders(), {awa: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    queue_mailing(app, app.dues_letters.prepare_reminders(), {awa: (Channel.EMAIL,)}, enclosures=(), sender=USER)
     member = app.members.member(awa)
     app.members.edit_member(EditMember(party_id=awa, version=member.version, email="awa@nouveau.fr"))
     clock.instant += timedelta(minutes=1)
@@ -203,7 +202,7 @@ def test_who_was_reminded_is_no_longer_to_be_reminded_today(
     members = create_debtors(app)
     chosen = {members["Awa"]: (Channel.EMAIL,)}
     before = {row.id for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)}
-    app.queue_mailing(app.dues_letters.prepare_reminders(), chosen, enclosures=(), sender=USER, held_s=0)
+    queue_mailing(app, app.dues_letters.prepare_reminders(), chosen, enclosures=(), sender=USER, held_s=0)
     assert app.deliver().sent == 1
     detail = app.dues.debts_detail()
     assert before ^ {row.id for row in detail.list_debtors_to_remind(is_notice=False)} == {members["Awa"]}
@@ -216,7 +215,7 @@ def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, po
     pay(app, member, "100")
     payment, version = max((row.id, row.version) for row in app.dues.payments())
     text = app.dues_letters.prepare_receipts([payment])
-    app.queue_mailing(text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
+    queue_mailing(app, text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
     pay(app, member, "50")
     if bounces:
         app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
@@ -226,21 +225,14 @@ def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, po
 def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, post: MailServer) -> None:
     newsletter_sample.add_newsletter_readers(app)
     letter.tender(app)
-    text = app.newsletter.letters()
+    text = app.service(NewsletterService).letters()
     chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
-    app.queue_mailing(text, chosen, enclosures=(), sender=USER, held_s=0)
-    app.newsletter.process_unsubscribe_reply(
+    queue_mailing(app, text, chosen, enclosures=(), sender=USER, held_s=0)
+    app.service(NewsletterService).process_unsubscribe_reply(
         f"From: claire@abeille.example\nSubject: {_('No more letters')}\n".encode()
     )
     assert app.deliver().sent == len(chosen) - 1
     assert "claire@abeille.example" not in post.readers
-
-
-def test_every_kind_of_letter_says_what_holds_it_back() -> None:
-    assert STALE_CHECKS.keys() == {
-        COPY_MAILING_KIND,
-        *(template_type.name for template_type in (*TEMPLATES, NEWSLETTER)),
-    }
 
 
 def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]) -> list[str]:
@@ -248,7 +240,7 @@ def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]
     chosen = {
         addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.channel is Channel.EMAIL
     }
-    mailing = app.queue_mailing(text, chosen, enclosures=(), sender=USER, held_s=0)
+    mailing = queue_mailing(app, text, chosen, enclosures=(), sender=USER, held_s=0)
     meanwhile()
     app.deliver()
     return sorted("" if row.sent_on else row.reply or "waits" for row in app.outbox.messages(mailing))

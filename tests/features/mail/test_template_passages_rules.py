@@ -11,7 +11,7 @@ from secretariat.features.association.default_letter_texts import (
     load_default_template,
     load_stock_paragraphs,
 )
-from secretariat.features.mail.template_types_and_examples import TEMPLATES, build_example_fields
+from secretariat.features.mail.templates import build_example_fields
 from secretariat.features.mail.text.template_engine import (
     CompiledTemplate,
     TemplateType,
@@ -28,7 +28,7 @@ from secretariat.features.mail.text.template_parser import (
     parse_template,
     unparse_template,
 )
-from tests.helpers.rules.template_passages import TEXTS
+from tests.helpers.rules.template_passages import TEMPLATES, TEXTS
 
 kinds = pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
 _PIECES = [

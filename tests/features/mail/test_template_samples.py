@@ -7,9 +7,9 @@ from io import BytesIO
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.mail.template_samples import build_template_sample
-from secretariat.features.mail.template_types_and_examples import TEMPLATES
+from secretariat.features.mail.templates import build_template_sample
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.rules.template_passages import TEMPLATES
 from tests.helpers.services.mail_sample import add_association
 
 pytestmark = pytest.mark.both_databases

@@ -63,7 +63,7 @@ def test_who_receives_e_mail_has_a_message_ready_to_send_with_the_letter_in_it(
     emails = [row for row in app.meetings.convocation_log(sample.meeting_id) if row.channel is Channel.EMAIL]
     folder = tmp_path / "Courriels"
     folder.mkdir()
-    assert len(app.write_drafts(mailing, folder)) == len(emails)
+    assert len(app.draft_files.write(mailing, folder)) == len(emails)
     addresses = {}
     for file in folder.iterdir():
         message = message_from_bytes(file.read_bytes(), policy=default)

@@ -18,6 +18,7 @@ from secretariat.features.association.commands import SetStatute, SetTemplate
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.service.enqueue_pause_and_withdraw import NothingToSendError
 from secretariat.features.mail.text.template_engine import CompiledTemplate, InvalidTemplateError, check_template
@@ -257,7 +258,7 @@ def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Applicat
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
     chosen = {row.id: (Channel.EMAIL,) for row in text.draft.recipients if row.email}
-    mailing = app.queue_mailing(text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
+    mailing = queue_mailing(app, text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
     under_way = [app.outbox.claim_next_email("bureau@asso.example") for _index in range(left)]
     app.outbox.cancel_remaining(mailing)
     for due in under_way:
@@ -275,8 +276,8 @@ def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, 
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point ajouté"))
     before = dump_tables(app.store)
     with pytest.raises(ConvocationChangedError):
-        app.queue_mailing(
-            text, {sample.members["Abeille"]: (Channel.PAPER,)}, enclosures=(), letters_to=tmp_path / "a.pdf"
+        queue_mailing(
+            app, text, {sample.members["Abeille"]: (Channel.PAPER,)}, enclosures=(), letters_to=tmp_path / "a.pdf"
         )
     assert dump_tables(app.store) == before
     assert not list(tmp_path.glob("*.pdf"))
@@ -299,7 +300,8 @@ def test_stopping_leaves_neither_a_file_nor_an_entry(app: Application, tmp_path:
     before = dump_tables(app.store)
     text = app.meetings.convocation_letters(sample.meeting_id)
     with pytest.raises(OperationCancelledError):
-        app.queue_mailing(
+        queue_mailing(
+            app,
             text,
             {sample.members["Abeille"]: (Channel.PAPER,)},
             enclosures=(),

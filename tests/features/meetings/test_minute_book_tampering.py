@@ -54,7 +54,7 @@ def that_leave(app: Application, meeting: int, following: int, folder: Path) -> 
     app.minute_book.print_extract(meeting, (1,), folder / "extrait.pdf")
     print_convocations(app, app.meetings.detail(following).reference, folder / "convocations.pdf")
     mailing = send_minutes(app, app.meetings.convocation_letters(following), count=1)
-    return [folder / "extrait.pdf", folder / "convocations.pdf", *app.write_drafts(mailing, folder)]
+    return [folder / "extrait.pdf", folder / "convocations.pdf", *app.draft_files.write(mailing, folder)]
 
 
 def disagreeing(app: Application, documents: list[Path | str]) -> list[Path | str]:
@@ -72,7 +72,7 @@ def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_sig
     meeting = held(app, clock)
     signed, following = app.minute_book.sign(meeting), next_assembly(app)
     app.minute_book.print_minutes(meeting, tmp_path / "signé.pdf")
-    (mail,) = app.write_drafts(
+    (mail,) = app.draft_files.write(
         send_minutes(app, app.minute_book.build_minutes_letters(meeting), count=1), tmp_path / "PV"
     )
     answer = tmp_path / "réponse.eml"

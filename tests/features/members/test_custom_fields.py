@@ -11,7 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.mail.template_types_and_examples import check_template_content, get_template_type
+from secretariat.features.mail.templates import check_template_content, get_letter_template
 from secretariat.features.mail.text.template_engine import EmptyFieldError
 from secretariat.features.members.commands import (
     AddContact,
@@ -195,4 +195,4 @@ def test_a_letter_says_an_custom_field_and_never_leaves_a_gap_for_it(app: Applic
     assert text.build_letter(filled, by_email=True).parts[0].paragraphs == ("09/03/2026 Non",)
     with pytest.raises(EmptyFieldError, match="visite le"):
         text.build_letter(without, by_email=True)
-    check_template_content(get_template_type("letter:Visite"), "Objet", body)  # it is kept as a model
+    check_template_content(get_letter_template("letter:Visite").template, "Objet", body)  # it is kept as a model

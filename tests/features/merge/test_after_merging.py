@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState, StaleReason
 from secretariat.features.members.commands import AddContact, NewContact
@@ -102,7 +103,7 @@ def test_one_message_leaves_for_two_records_that_became_one(app: Application, *,
         replace(text, addressees=tuple(readers)),
         {addressee.party_id: (Channel.EMAIL,) for addressee in readers},
     )
-    mailing_id = app.queue_mailing(text, chosen, enclosures=[text.letter_key], sender=SENDER, held_s=0)
+    mailing_id = queue_mailing(app, text, chosen, enclosures=[text.letter_key], sender=SENDER, held_s=0)
     with app.store.read() as unit:
         assert len({message.number for message in unit.session.query(Message)}) == 2 - is_one_email
     merge(app, both.old, both.new)
@@ -117,7 +118,7 @@ def test_one_message_leaves_for_two_records_that_became_one(app: Application, *,
 def test_what_waits_for_the_absorbed_record_alone_still_leaves(app: Application) -> None:
     both = prepare_duplicates(app)
     text = app.member_letters.build_letters([both.new])
-    app.queue_mailing(text, {both.new: (Channel.EMAIL,)}, enclosures=[], sender=SENDER, held_s=0)
+    queue_mailing(app, text, {both.new: (Channel.EMAIL,)}, enclosures=[], sender=SENDER, held_s=0)
     merge(app, both.old, both.new)
     assert app.outbox.claim_next_email(SENDER) is not None
 

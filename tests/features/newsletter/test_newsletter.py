@@ -16,6 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.rules import Purpose
@@ -23,7 +24,7 @@ from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBl
 from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.rules import BlockKind, IssueState, standard_block_id
-from secretariat.features.newsletter.service import IssueChangedError, IssueSentError
+from secretariat.features.newsletter.service import IssueChangedError, IssueSentError, NewsletterService
 from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
 from secretariat.formats.eml_writer import Attachment, ComposedMail, build_eml_bytes
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
@@ -55,7 +56,7 @@ def newsletter_text(letters: NewsletterLetters, name: str) -> str:
 
 def send(app: Application, letters: NewsletterLetters) -> int:
     chosen = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
-    return app.queue_mailing(letters, chosen, enclosures=(), sender="bonjour@arvenne.example", held_s=20)
+    return queue_mailing(app, letters, chosen, enclosures=(), sender="bonjour@arvenne.example", held_s=20)
 
 
 def answer(sender: str, subject: str) -> bytes:
@@ -70,7 +71,7 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
         RegisterParticipant(event_id=breakfast, person_id=claire.person_id, organisation_id=reader_ids[WOMAN])
     )
     tender(app)
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     assert [(addressee.name, letters.format_variant_name(addressee)) for addressee in letters.addressees] == [
         (WOMAN, "1 offre"),
         (MAN, "Sans offre"),
@@ -89,7 +90,7 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
 def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_ids: dict[str, int]) -> None:
     event(app, "Les mots de passe", date(2027, 6, 17))
     tender(app)
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     woman = reader(letters, WOMAN)
     page = render_letter_html(letters.build_letter(woman, by_email=True))
     assert '<a href="https://marches.example/audit">Audit du CHU</a>' in page
@@ -105,22 +106,24 @@ def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_
 
 def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: dict[str, int]) -> None:
     tender(app, (WEB,))
-    assert app.newsletter.issue().tenders[0].reader_count == 2
+    assert app.service(NewsletterService).issue().tenders[0].reader_count == 2
     ended = assert_undoable(
         app,
-        lambda: app.newsletter.process_unsubscribe_reply(
+        lambda: app.service(NewsletterService).process_unsubscribe_reply(
             answer("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")
         ),
     )
     assert (ended.names, ended.purpose, ended.on) == ((WOMAN,), Purpose.TENDERS, date(2027, 5, 30))
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     assert [letters.format_variant_name(addressee) for addressee in letters.addressees] == [
         "Sans offre",
         "1 offre",
         "Sans offre",
     ]
-    app.newsletter.process_unsubscribe_reply(answer("claire@abeille.example", "Ne plus recevoir la lettre"))
-    issue = app.newsletter.issue()
+    app.service(NewsletterService).process_unsubscribe_reply(
+        answer("claire@abeille.example", "Ne plus recevoir la lettre")
+    )
+    issue = app.service(NewsletterService).issue()
     assert (issue.reader_count, issue.refusing_count) == (2, 1)
     (opt_out, _tenders) = sorted(app.members.member(reader_ids[WOMAN]).consents, key=lambda consent: consent.purpose)
     assert opt_out.withdrawn_on == date(2027, 5, 30)
@@ -128,9 +131,16 @@ def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: 
 
 def test_an_answer_of_nobody_ends_nothing(app: Application, reader_ids: dict[str, int]) -> None:
     with pytest.raises(UnknownReaderError, match="ami@ailleurs"):
-        app.newsletter.process_unsubscribe_reply(answer("ami@ailleurs.example", "Ne plus recevoir la lettre"))
-    assert app.newsletter.process_unsubscribe_reply(answer("claire@abeille.example", "Merci pour la lettre")) is None
-    assert app.newsletter.process_unsubscribe_reply(answer("", "Ne plus recevoir la lettre")) is None
+        app.service(NewsletterService).process_unsubscribe_reply(
+            answer("ami@ailleurs.example", "Ne plus recevoir la lettre")
+        )
+    assert (
+        app.service(NewsletterService).process_unsubscribe_reply(
+            answer("claire@abeille.example", "Merci pour la lettre")
+        )
+        is None
+    )
+    assert app.service(NewsletterService).process_unsubscribe_reply(answer("", "Ne plus recevoir la lettre")) is None
 
 
 def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(
@@ -140,49 +150,49 @@ def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(
     (hugo,) = app.events.search_people("Hugo Odin")
     assert hugo.person_id
     app.members.add_consent(AddConsent(party_id=hugo.person_id, purpose=Purpose.NEWSLETTER, given_on=WEEK))
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     assert [addressee.name for addressee in letters.addressees] == [WOMAN, MAN, "Hugo Odin", PAPER]
     assert letters.format_variant_name(letters.addressees[2]) == "1 offre"
-    assert app.newsletter.issue().reader_count == 4
+    assert app.service(NewsletterService).issue().reader_count == 4
 
 
 def test_what_is_called_off_leaves_the_letter_by_itself(app: Application, reader_ids: dict[str, int]) -> None:
     """An event that is cancelled on Thursday is not announced on Friday."""
     workshop = event(app, "Atelier Export", date(2027, 6, 17))
-    assert [entry.title for entry in app.newsletter.issue().dates] == ["Atelier Export"]
+    assert [entry.title for entry in app.service(NewsletterService).issue().dates] == ["Atelier Export"]
     app.events.cancel_event(workshop)
-    issue = app.newsletter.issue()
+    issue = app.service(NewsletterService).issue()
     assert (issue.dates, issue.dropped, issue.next_on) == ((), ("Atelier Export",), None)
     event(app, "La rentrée", date(2027, 9, 7))
-    assert app.newsletter.issue().next_on == date(2027, 9, 7)
+    assert app.service(NewsletterService).issue().next_on == date(2027, 9, 7)
 
 
 def test_what_begins_today_is_no_longer_news(app: Application, reader_ids: dict[str, int]) -> None:
     """The letter would change by itself from one hour to the next, and be refused when it is sent."""
     event(app, "Ce soir", date(2027, 6, 1), starts=time(18), ends=time(20))
     event(app, "Demain", date(2027, 6, 2))
-    assert [entry.title for entry in app.newsletter.issue().dates] == ["Demain"]
+    assert [entry.title for entry in app.service(NewsletterService).issue().dates] == ["Demain"]
 
 
 def test_a_letter_that_announces_what_was_called_off_does_not_leave(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
     workshop = event(app, "Atelier Export", date(2027, 6, 17))
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     app.events.cancel_event(workshop)
     with pytest.raises(IssueChangedError):
         send(app, letters)
-    assert send(app, app.newsletter.letters())
+    assert send(app, app.service(NewsletterService).letters())
 
 
 def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
     tender_id = assert_undoable(app, lambda: tender(app))
-    assert [member.name for member in app.newsletter.list_tender_readers(tender_id)] == [WOMAN]
-    assert [member.name for member in app.newsletter.list_readers_without_domains()] == [PAPER]
+    assert [member.name for member in app.service(NewsletterService).list_tender_readers(tender_id)] == [WOMAN]
+    assert [member.name for member in app.service(NewsletterService).list_readers_without_domains()] == [PAPER]
     clock.instant += timedelta(days=15)
-    assert not app.newsletter.issue().tenders
-    assert_undoable(app, lambda: app.newsletter.remove_tender(tender_id))
+    assert not app.service(NewsletterService).issue().tenders
+    assert_undoable(app, lambda: app.service(NewsletterService).remove_tender(tender_id))
 
 
 def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
@@ -190,7 +200,7 @@ def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
 ) -> None:
     """TV-NET-13, as far as domains and deadlines go: decision 036 tells what is not done of it."""
     for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
-        app.newsletter.save_tender(
+        app.service(NewsletterService).save_tender(
             SaveTender(
                 title=title,
                 link=f"https://marches.example/{title}",
@@ -198,7 +208,7 @@ def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
                 answer_by=app.today + timedelta(days=days),
             )
         )
-    letters = app.newsletter.letters()
+    letters = app.service(NewsletterService).letters()
     tenders_by_reader = {
         addressee.name: [call.title for call, _own in letters.find_tenders(addressee)]
         for addressee in letters.addressees
@@ -217,7 +227,7 @@ def test_a_call_for_tenders_needs_a_title_a_page_and_a_domain(app: Application, 
 def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
     event(app, "Les mots de passe", date(2027, 6, 17))
-    letter = app.newsletter
+    letter = app.service(NewsletterService)
     (line,) = letter.issue().dates
     assert_undoable(app, lambda: letter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour.")))
     letter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
@@ -253,14 +263,14 @@ def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: Fix
 
 def test_a_colleague_who_writes_is_named_for_five_minutes(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
-    app.newsletter.set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
+    app.service(NewsletterService).set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
     with other_workstation(app) as other:
         other.newsletter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour."))
         assert {block.typed_by for block in other.newsletter.issue().blocks} == {"", "Camille Morel"}
-    at_work = {block.kind: block.typed_by for block in app.newsletter.issue().blocks if block.typed_by}
+    at_work = {block.kind: block.typed_by for block in app.service(NewsletterService).issue().blocks if block.typed_by}
     assert at_work == {BlockKind.GREETING: "Basile Cordier"}
     clock.instant += timedelta(minutes=6)
-    assert not any(block.typed_by for block in app.newsletter.issue().blocks)
+    assert not any(block.typed_by for block in app.service(NewsletterService).issue().blocks)
 
 
 def test_a_part_that_every_letter_has_is_not_added_again() -> None:
@@ -270,7 +280,7 @@ def test_a_part_that_every_letter_has_is_not_added_again() -> None:
 
 def test_a_letter_leaves_once_unless_it_was_held_back(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
-    letter = app.newsletter
+    letter = app.service(NewsletterService)
     mailing_id = send(app, letter.letters())
     issue = letter.issue()
     assert (issue.state, issue.mailing_id) == (IssueState.SENT, mailing_id)
@@ -292,7 +302,7 @@ def test_a_letter_leaves_once_unless_it_was_held_back(app: Application, clock: F
 
 def test_the_letter_waits_to_be_read_again_from_friday_on(app: Application, clock: FixedClock) -> None:
     add_newsletter_readers(app)
-    letter = app.newsletter
+    letter = app.service(NewsletterService)
     clock.instant += timedelta(days=3)
     assert letter.find_unsent_issue() is None  # nobody ever sent one
     send(app, letter.letters())
@@ -309,23 +319,31 @@ def test_the_letter_waits_to_be_read_again_from_friday_on(app: Application, cloc
 
 
 def test_newcomers_are_named_if_they_agreed(app: Application, reader_ids: dict[str, int]) -> None:
-    assert [member.name for member in app.newsletter.issue().newcomers] == [PAPER]
-    app.newsletter.set_block(SetBlock(week=WEEK, block_id=standard_block_id(BlockKind.NEWCOMERS), is_on=True))
-    assert "Nouveaux adhérents Orme Conseil · Clairvent" in newsletter_text(app.newsletter.letters(), MAN)
+    assert [member.name for member in app.service(NewsletterService).issue().newcomers] == [PAPER]
+    app.service(NewsletterService).set_block(
+        SetBlock(week=WEEK, block_id=standard_block_id(BlockKind.NEWCOMERS), is_on=True)
+    )
+    assert "Nouveaux adhérents Orme Conseil · Clairvent" in newsletter_text(
+        app.service(NewsletterService).letters(), MAN
+    )
 
 
 def test_a_poll_is_answered_by_a_message_that_is_ready(app: Application, reader_ids: dict[str, int]) -> None:
-    app.newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
-    assert "Quel jour ? mardi (objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(app.newsletter.letters(), MAN)
+    app.service(NewsletterService).add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
+    assert "Quel jour ? mardi (objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(
+        app.service(NewsletterService).letters(), MAN
+    )
 
 
 def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
     picture = AddBlock(week=WEEK, kind=BlockKind.IMAGE, text="Le nouveau local", file_name="local.png", content=image())
-    app.newsletter.add_block(picture)
-    app.newsletter.add_block(AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7"))
-    letters = app.newsletter.letters()
+    app.service(NewsletterService).add_block(picture)
+    app.service(NewsletterService).add_block(
+        AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7")
+    )
+    letters = app.service(NewsletterService).letters()
     woman, postal_reader = reader(letters, WOMAN), reader(letters, PAPER)
     assert "Le nouveau local Pièce jointe : Plan.pdf" in newsletter_text(letters, WOMAN)
     names = [file.name for file in letters.attached_files]
@@ -345,7 +363,7 @@ def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
     assert [part.get_filename() for part in sent.walk() if part.get_content_disposition() == "attachment"] == names[1:]
     letters.write_pages(io.BytesIO(), [postal_reader], ())
     with pytest.raises(UserError, match="PNG"):
-        app.newsletter.add_block(replace(picture, content=b"GIF89a"))
+        app.service(NewsletterService).add_block(replace(picture, content=b"GIF89a"))
 
 
 def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, reader_ids: dict[str, int]) -> None:
@@ -366,11 +384,13 @@ def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, 
     with HTTPServer(("127.0.0.1", 0), Page) as server:
         Thread(target=server.handle_request, daemon=True).start()
         link = f"http://127.0.0.1:{server.server_port}/avis"
-        preview = app.newsletter.suggest_tender_from_link(link)
+        preview = app.service(NewsletterService).suggest_tender_from_link(link)
     assert (preview.title, preview.answer_by, preview.domains) == (
         "Refonte du site du Val d’Arvenne",
         date(2027, 6, 29),
         (WEB,),
     )
     for nowhere in (link, "file:///etc/hostname"):
-        assert app.newsletter.suggest_tender_from_link(nowhere) == TenderRow(id=0, title="", link=nowhere)
+        assert app.service(NewsletterService).suggest_tender_from_link(nowhere) == TenderRow(
+            id=0, title="", link=nowhere
+        )

@@ -12,6 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press.commands import SavePressCoverage
 from secretariat.features.press.text import format_coverage_counts
 from tests.helpers.backdating import on_day
@@ -41,7 +42,7 @@ def send(app: Application, release_id: int) -> int:
         for addressee in letters.addressees
         if addressee.exclusion_reason is None
     }
-    return app.queue_mailing(letters, chosen, enclosures=[enclosure.key for enclosure in letters.enclosures], held_s=0)
+    return queue_mailing(app, letters, chosen, enclosures=[enclosure.key for enclosure in letters.enclosures], held_s=0)
 
 
 def test_a_release_has_todays_figures_and_about_it_those_of_the_last_frozen_report(app: Application) -> None:

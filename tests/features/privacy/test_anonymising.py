@@ -22,6 +22,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.commands import CallMissingDues, IssueInvoices
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
 from secretariat.features.privacy.commands import SaveDataRequest
@@ -254,7 +255,7 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
     assert "envoyez-la d’abord" in find_obstacle(sample.member)
     send_email_to(app, sample.member, kind="data_answer")
     text = app.member_letters.build_letters([sample.member], "welcome")
-    app.queue_mailing(text, {sample.member: (Channel.EMAIL,)}, enclosures=(), sender="bureau@example.org")
+    queue_mailing(app, text, {sample.member: (Channel.EMAIL,)}, enclosures=(), sender="bureau@example.org")
     assert "n’est pas encore parti" in find_obstacle(sample.member)
     assert app.members.member(sample.member).name == MEMBER_NAME
     with pytest.raises(UserError):

@@ -15,6 +15,7 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.db.model_base import Base
 from secretariat.db.personal_data import get_mapped_column
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, Purpose, State
@@ -123,7 +124,7 @@ def test_a_guest_and_a_contact_are_answered_by_the_desk_and_the_request_is_close
         SaveDataRequest(person_id=person.id, name=name, kind=DataSubjectRight.ACCESS, received_on=app.today)
     )
     text = app.member_letters.build_letters([person.id], "data_answer")
-    app.outbox.withdraw(app.queue_mailing(text, {person.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"))
+    app.outbox.withdraw(queue_mailing(app, text, {person.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"))
     assert len(app.privacy.reminders().requests) == 1
     (row,) = app.outbox.messages(send_email_to(app, person.id, kind="data_answer"))
     sent = app.outbox.message_content(row.id)

@@ -13,6 +13,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules import StaleReason
@@ -133,8 +134,8 @@ def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
     assert committee.meeting is not None
     app.projects.issue_attestations(committee.meeting)
     letters = app.projects.build_notifications(committee.meeting)
-    mailing = app.queue_mailing(
-        letters, {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}, enclosures=()
+    mailing = queue_mailing(
+        app, letters, {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}, enclosures=()
     )
     app.projects.stop(StopProject(project_id=one, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation"))
     with app.store.read() as unit:

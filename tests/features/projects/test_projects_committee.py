@@ -13,6 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveMandate
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
@@ -335,7 +336,7 @@ def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, commi
     committee.open()
     committee.vote(project)
     letters = app.projects.build_notifications(committee.current_opinion(project).meeting_id)
-    mailing = app.queue_mailing(letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+    mailing = queue_mailing(app, letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
     row = app.projects.project(project)
     assert (row.stage, format_project_state(row)) == (ProjectStage.TO_NOTIFY, "Avis en partance")
     app.outbox.mark_sent(mailing)

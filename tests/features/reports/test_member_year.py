@@ -23,6 +23,7 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules import EventKind, EventState, RegistrationState
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.rules import Channel
 from secretariat.features.reports.pdf.member_year_summary import compute_figure_box_widths
@@ -289,7 +290,7 @@ def test_the_page_goes_with_the_call_behind_a_letter_and_beside_an_e_mail(app: A
     assert flat(offered.detail) == "2026 : 1 adhérent venu, une page courte pour les 6 autres"
     keys = [enclosure.key for enclosure in calls.enclosures if enclosure.is_selected]
     ways = {ids["Horizon"]: {Channel.EMAIL}, ids["Nuage"]: {Channel.PAPER}, ids["Écume"]: {Channel.PAPER}}
-    mailing = app.queue_mailing(calls, ways, enclosures=keys, letters_to=tmp_path / "calls.pdf")
+    mailing = queue_mailing(app, calls, ways, enclosures=keys, letters_to=tmp_path / "calls.pdf")
     *_newcomer, letter, year = map(flat, texts((tmp_path / "calls.pdf").read_bytes()))
     assert re.search(r"Page (\d) sur (\d)", letter)[2] == re.search(r"Page (\d) sur \1", year)[1]  # type: ignore[index]
     assert "Nuage IA, votre année avec nous" in year

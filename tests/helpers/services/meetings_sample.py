@@ -13,6 +13,7 @@ from secretariat.features.association.commands import CreateAssociation, SaveSig
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.members.commands import AddMember, NewContact
 from secretariat.features.members.models import Category
@@ -199,7 +200,7 @@ def convoke(
         for row in letters.draft.recipients
         if party_ids is None or row.id in party_ids
     }
-    return app.queue_mailing(letters, channels_by_party, enclosures=enclosures, letters_to=target, held_s=0)
+    return queue_mailing(app, letters, channels_by_party, enclosures=enclosures, letters_to=target, held_s=0)
 
 
 def load_default_channels(app: Application, meeting_id: int) -> dict[int, Channel]:

@@ -7,6 +7,7 @@ from datetime import date, time
 from secretariat.application import Application
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.newsletter.commands import SaveTender
+from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.services.newsletter_sample import SAFETY
 
 
@@ -16,7 +17,7 @@ def event(app: Application, title: str, on: date, **hours: time) -> int:
 
 
 def tender(app: Application, domains: tuple[str, ...] = (SAFETY,)) -> int:
-    return app.newsletter.save_tender(
+    return app.service(NewsletterService).save_tender(
         SaveTender(
             title="Audit du CHU", link="https://marches.example/audit", answer_by=date(2027, 6, 15), domains=domains
         )

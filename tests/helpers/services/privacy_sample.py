@@ -26,6 +26,7 @@ from secretariat.features.dues.commands import SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.models import Event
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import MessageFile
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.commands import AddConsent, AddContact, AddMember, ChangeState, EditMember, NewContact
@@ -106,7 +107,7 @@ def send_email_to(app: Application, *party_ids: int, body: str = "", kind: str =
     letters = letters.with_body(body) if body else letters
     keys = [enclosure.key for enclosure in letters.enclosures if enclosure.make is None]
     channels = dict.fromkeys(party_ids, (Channel.EMAIL,))
-    mailing_id = app.queue_mailing(letters, channels, enclosures=keys, sender="bureau@example.org", held_s=0)
+    mailing_id = queue_mailing(app, letters, channels, enclosures=keys, sender="bureau@example.org", held_s=0)
     while (message := app.outbox.claim_next_email("bureau@example.org")) is not None:
         app.outbox.record_outcome(message.number, MessageState.ACCEPTED, f"250 <{message.content.address}> ok")
     app.outbox.finish_delivery_run()

@@ -16,6 +16,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -159,7 +160,7 @@ class CommitteeSample:
             if addressee.exclusion_reason is None
         }
         keys = [enclosure.key for enclosure in letters.enclosures]
-        mailing: int = self.app.queue_mailing(letters, channels, enclosures=keys, held_s=0)
+        mailing: int = queue_mailing(self.app, letters, channels, enclosures=keys, held_s=0)
         self.app.outbox.mark_sent(mailing)
         return mailing
 

@@ -90,7 +90,7 @@ def build_blank_pdf(pages: int) -> bytes:
     return buffer.getvalue()
 
 
-def load_sample_correspondence(app: Application, _added: tuple[int, ...] = ()) -> SampleCorrespondence:
+def load_sample_correspondence(app: Application, _route: object, _added: object) -> SampleCorrespondence:
     """Build a correspondence to all members, some by post and two excluded."""
     rows = app.overview.rows()
     aside: dict[int, tuple[Reason, bool]] = {

@@ -53,7 +53,6 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
 from secretariat.features.events.ui.editor import EventForm
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.registration_and_ticket_forms import (
@@ -98,6 +97,7 @@ from secretariat.features.member_directory.ui.status_and_headcount_dialogs impor
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog

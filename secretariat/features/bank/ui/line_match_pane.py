@@ -26,8 +26,8 @@ from secretariat.features.bank.text import format_bank_amount, get_input_currenc
 from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.match_proposal_card import ProposalCard, build_share_row
 from secretariat.features.bank.ui.split_editor import LineSplitCard
-from secretariat.features.dues.rows import PayerRow
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import (

@@ -16,8 +16,8 @@ from secretariat.core.money import Currency
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.match_proposal_types import BankLineShare, build_category_share
-from secretariat.features.dues.rows import PayerRow
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -10,11 +10,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import name_key, normalize, search_key
-from secretariat.features.dues.rows import PayerRow
 from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.members.importing import cell_parsers
 from secretariat.features.members.importing.column_mapping import detect_column_mapping
+from secretariat.features.members.rows import PayerRow
 from secretariat.formats.table_types import ParsedTable
 
 _HEADCOUNT_HEADER = re.compile(r"effectif|salarie|emploi|employe|declare|headcount")  # in the question of a form

@@ -18,8 +18,8 @@ from secretariat.features.dues.queries.invoices import load_invoice_book, load_i
 from secretariat.features.dues.queries.payments_and_credits import (
     check_not_refunded,
     load_open_charges,
-    load_payer_rows,
     load_payment_draft,
     load_payment_rows,
 )
 from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows
+from secretariat.features.members.queries.addressees import load_payer_rows

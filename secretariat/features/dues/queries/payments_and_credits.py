@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Container
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, func, or_, select
+from sqlalchemy import ColumnElement, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
@@ -27,11 +26,10 @@ from secretariat.features.dues.queries.balance_sql import (
     load_instalment_plans,
 )
 from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow, RefundRow
+from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentRow, RefundRow
 from secretariat.features.dues.rules import ZERO, Charge, PartlyRefundedError, apply_allocations
 from secretariat.features.dues.rules.expected_payment_and_batch_total import compute_expected_amounts
-from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.models import Membership, Party
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
 _PAYMENT_COLUMNS = (
@@ -303,35 +301,6 @@ def load_bank_names(session: Session) -> tuple[str, ...]:
         .limit(_MAX_BANKS)
     )
     return tuple(session.scalars(query))
-
-
-def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
-    """Load the unarchived current and former members, sorted by name with former members last."""
-    has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
-    search_columns = (Party.short_name, Party.siret, Party.ridet)
-    query = (
-        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left, *search_columns)
-        .join(Membership, Membership.party_id == Party.id)
-        .where(Party.is_archived.is_(False))
-        .group_by(Party.id, Party.name, Party.sort_key, *search_columns)
-        .order_by(has_left, Party.sort_key, Party.id)
-    )
-    people: defaultdict[int, list[str]] = defaultdict(list)
-    contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
-    for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
-        people[organisation_id].append(name)
-    return tuple(
-        PayerRow(
-            party_id=id_,
-            number=number,
-            name=name,
-            sort_key=sort_key,
-            search_key=search_key(name, number, *people[id_], *others),
-            people=tuple(people[id_]),
-            has_left=bool(is_gone),
-        )
-        for id_, number, name, sort_key, is_gone, *others in session.execute(query)
-    )
 
 
 def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int], Any]:

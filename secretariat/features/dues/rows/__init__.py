@@ -291,19 +291,6 @@ class PaymentDraft:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PayerRow:
-    """Hold a current or former member for the payer selector; ``people`` are an organisation's contacts."""
-
-    party_id: int
-    number: str
-    name: str
-    sort_key: str
-    search_key: str
-    people: tuple[str, ...] = ()
-    has_left: bool = False
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class ScaleRow:
     """A scale with its lines in the order of the categories, and the years it was used for."""
 

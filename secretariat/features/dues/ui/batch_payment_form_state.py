@@ -13,7 +13,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine, UnpaidTicket
 from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache, PayerChoice, format_no_dues_reason
-from secretariat.features.dues.ui.shared.member_search_field import format_payer_label
+from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 
 FieldHint = tuple[str, str]
 """The (state, text) shown under a field."""

@@ -24,13 +24,14 @@ from secretariat.features.dues.commands import (
     RefundCredit,
     SetDueFollowUp,
 )
-from secretariat.features.dues.rows import DueRow, PayerRow, PaymentRow
+from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debt_collection import DebtRow
 from secretariat.features.dues.rules import PaymentReversal
 from secretariat.features.dues.rules.instalments import build_monthly_instalments
 from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit

@@ -12,8 +12,8 @@ from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow, 
 from secretariat.features.dues.rules.headcount_corrections import is_suspicious_headcount
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.ui.headcount_columns import format_headcount_effect
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

@@ -16,7 +16,6 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.routes import EventRoute
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
-from secretariat.features.dues.rows import PayerRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     PayerAccount,
@@ -32,6 +31,7 @@ from secretariat.features.dues.ui.payment_batch_columns import batch_columns, nu
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
+from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

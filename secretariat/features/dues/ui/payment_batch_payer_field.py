@@ -20,10 +20,10 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms
 from secretariat.db.change_feed import Changes
-from secretariat.features.dues.rows import PayerRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, UnpaidTicket
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
-from secretariat.features.dues.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row

@@ -21,7 +21,7 @@ from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.dues.ui.payment_allocation_card import AllocationCard
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.widgets.autocomplete import make_completer

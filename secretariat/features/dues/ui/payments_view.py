@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import MemberRoute, SendReceiptsRoute
-from secretariat.features.dues.rows import PayerRow, PaymentRow
+from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
@@ -32,6 +32,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_cancel_payment_form,
     build_refund_form,
 )
+from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard

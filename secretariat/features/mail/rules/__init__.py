@@ -116,3 +116,7 @@ class SendingHaltReason(TextChoices):
     LIMIT = "limit", N_("The provider asks for patience")
     ACCOUNT = "account", N_("No address to send from on this computer")
     SERVER = "server", N_("The server refuses")
+
+
+ACCESS_ANSWER_KIND = "data_answer"
+"""Mailing kind of the letter that answers an access request."""

@@ -17,6 +17,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_code_reader, load_time_zone
 from secretariat.features.mail import queries
+from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules import (
@@ -219,6 +220,14 @@ class DeliveryTrackingActions(OutboxBase):
         """Return the ids of the mailings whose messages were all withdrawn."""
         with self._store.read() as unit:
             return queries.load_withdrawn_mailing_ids(unit.session)
+
+    def import_unsubscribe_reply(self, content: bytes, *, is_automatic: bool = False) -> str:
+        """Honour a raw e-mail that asks for no more mail, and return a notice; empty for any other e-mail.
+
+        With ``is_automatic`` the change cannot be undone. Raises ``UserError`` if the sender is unknown.
+        """
+        notices = (handler.process(self._store, content, is_automatic) for handler in UNSUBSCRIBE_HANDLERS.all())
+        return next(filter(None, notices), "")
 
     def import_bounce_report(self, content: bytes) -> MessageRow | None:
         """Parse a bounce report, mark the message that it quotes as refused, and return that message.

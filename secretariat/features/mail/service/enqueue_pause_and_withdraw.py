@@ -24,6 +24,7 @@ from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import (
     HTML_MEDIA_TYPE,
@@ -85,7 +86,8 @@ class EnqueueActions(OutboxBase):
                     self._get_file_identity(),
                 )
                 unit.add(mailing)
-                self._on_queued(unit, mailing, command.stamp)
+                for kind in find_mailing_kinds(mailing.kind):
+                    kind.on_queued(unit, mailing, command.stamp)
                 for start in range(0, count, _INSERT_BATCH_SIZE):
                     block = [pickle.load(spool) for _index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
                     _insert_messages(unit, mailing.id, block)

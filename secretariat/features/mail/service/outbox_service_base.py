@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from sqlalchemy import bindparam, select
 
 from secretariat.core.i18n import N_
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rows import OutgoingMessage
 from secretariat.features.mail.rules import IN_PROGRESS_STATES, MANUAL_SEND_STATES, MessageState, StaleReason
+from secretariat.features.mail.stale_mail import find_stale_reason
 from secretariat.features.members.rules import Channel
 from secretariat.formats.eml_writer import generate_message_id
 
@@ -30,31 +31,11 @@ _FIND_UNSENT = (
     .limit(1)
 )
 
-MailingQueuedHook = Callable[[WriteUnit, Mailing, str], None]
-MailingSentHook = Callable[[WriteUnit, Mailing], None]
-StaleCheck = Callable[[PendingMessage], StaleReason | None]
-
 
 class OutboxBase(BaseService):
-    """Hold the hooks shared by the outbox actions.
+    """Hold the helpers shared by the outbox actions."""
 
-    Args:
-        on_queued: May reject a mailing whose stamp shows that its source record has changed.
-        stale_check: Called before each e-mail is sent; returning a reason withdraws the e-mail.
-        on_sent: Called in the same transaction when a mailing has nothing left to send.
-    """
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        on_queued: MailingQueuedHook = lambda _unit, _mailing, _stamp: None,
-        stale_check: StaleCheck = lambda _message: None,
-        on_sent: MailingSentHook = lambda _unit, _mailing: None,
-    ) -> None:
-        super().__init__(store)
-        self._on_queued, self._stale_check, self._on_sent = on_queued, stale_check, on_sent
-        self._notified_at = 0.0
+    _notified_at = 0.0
 
     def _get_file_identity(self) -> str:
         """Return the inode and name of the database file, which differ for a copy; empty on a server."""
@@ -69,14 +50,15 @@ class OutboxBase(BaseService):
         """Return why the messages of one letter or e-mail must no longer be sent, or None."""
         party_ids = [message.party_id or 0 for message in messages]
         first, now = messages[0], self._store.clock.now()
-        return self._stale_check(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))
+        return find_stale_reason(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))
 
     def _notify_if_fully_sent(self, unit: WriteUnit, mailing_id: int) -> None:
         unit.session.flush()
         if unit.session.scalar(_FIND_UNSENT, {"mailing": mailing_id}) is not None:
             return
         mailing, change_count = unit.get(Mailing, mailing_id), len(unit.row_changes)
-        self._on_sent(unit, mailing)
+        for kind in find_mailing_kinds(mailing.kind):
+            kind.on_sent(unit, mailing)
         unit.session.flush()
         if len(unit.row_changes) > change_count and not unit.message:
             unit.label(N_("“{title}” has left entirely"), title=mailing.title)

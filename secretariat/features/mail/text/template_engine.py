@@ -86,6 +86,7 @@ class TemplateType:
             all its placeholders in order; otherwise they may stand anywhere.
         required_fields: Groups of fields; the first field of each group that has a value must be used.
         hint: Prompt that the author has to replace; it is never sent in a letter.
+        has_subject: False for a form that is enclosed in another letter.
     """
 
     name: str
@@ -95,6 +96,7 @@ class TemplateType:
     parts: tuple[str, ...] = ()
     required_fields: tuple[tuple[str, ...], ...] = ()
     hint: str = ""
+    has_subject: bool = True
 
     def __post_init__(self) -> None:
         _TEMPLATE_TYPES.append(self)

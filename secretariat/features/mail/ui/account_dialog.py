@@ -29,6 +29,7 @@ from secretariat.features.mail.rules import SendingHaltReason
 from secretariat.features.mail.ui.account_troubleshooting_panel import AccountTestPanel
 from secretariat.features.mail.ui.composer.sender_selection import DRAFTS, SenderSettings
 from secretariat.features.mail.ui.eml_drafts_folder_picker import DraftsFolderForm
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -64,12 +65,12 @@ class MailAccountButton(QPushButton):
         super().__init__()
         self._context = context
         self.setProperty("kind", "quiet")
-        context.mail_sender.changed.connect(self.refresh)
+        context.shared(BackgroundMailSender).changed.connect(self.refresh)
         self.refresh()
 
     def refresh(self) -> None:
         """Show the currently saved sender address and its status."""
-        accounts, mail_sender = load_mail_accounts(self._context.settings), self._context.mail_sender
+        accounts, mail_sender = load_mail_accounts(self._context.settings), self._context.shared(BackgroundMailSender)
         address = accounts[0].address if accounts else _("Choose an address to send from")
         problem = mail_sender.bounce_watcher.errors.get(address, "")
         is_blocked = bool(accounts) and mail_sender.halt in (
@@ -100,7 +101,9 @@ class MailAccountDialog(ModalDialog):
         self.mode = SegmentedControl(modes, name=_("How"), stretch=True)
         self.read_bounces = QCheckBox(_("Read the refusals in this mailbox"))
         has_password = (
-            account is not None and account.has_password and context.mail_sender.halt is not SendingHaltReason.PASSWORD
+            account is not None
+            and account.has_password
+            and context.shared(BackgroundMailSender).halt is not SendingHaltReason.PASSWORD
         )
         self.form = self._build_form(has_password=has_password)
         self.drafts = DraftsFolderForm(SenderSettings(context.settings))
@@ -385,7 +388,7 @@ class MailAccountDialog(ModalDialog):
         assert self._tested_account is not None
         save_mail_account(self._context.settings, self._tested_account, self.password.text())
         self._finish(self._tested_account.address)
-        self._context.mail_sender.bounce_watcher.poll()
+        self._context.shared(BackgroundMailSender).bounce_watcher.poll()
 
     def _use_drafts(self) -> None:
         if self.drafts.save_folder():
@@ -395,8 +398,8 @@ class MailAccountDialog(ModalDialog):
         SenderSettings(self._context.settings).choose(sender)
         self.accept()
         self.chosen.emit()
-        self._context.mail_sender.changed.emit()
-        self._context.mail_sender.deliver()
+        self._context.shared(BackgroundMailSender).changed.emit()
+        self._context.shared(BackgroundMailSender).deliver()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Start the test on Enter in the password field, since the other fields are prefilled."""

@@ -8,6 +8,7 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.features.mail.accounts import MailAccount, load_mail_accounts, remove_mail_account
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, clear_layout, column, label, row, wrap_layout
@@ -25,7 +26,7 @@ class AccountSection(SettingsSection):
         self._lines = column(spacing=4)
         self.new = button(_("Another address"), icon="plus", on=lambda: self._open(None))
         self.body.add(self._lines, row(self.new, None), None)
-        context.mail_sender.changed.connect(self.load)
+        context.shared(BackgroundMailSender).changed.connect(self.load)
 
     def load(self) -> None:
         """Rebuild the list of this computer's e-mail accounts."""
@@ -38,7 +39,7 @@ class AccountSection(SettingsSection):
         self.new.setText(_("Another address") if accounts else _("Choose an address to send from"))
 
     def _build_account_row(self, account: MailAccount) -> Any:
-        trouble = self.context.mail_sender.bounce_watcher.errors.get(account.address)
+        trouble = self.context.shared(BackgroundMailSender).bounce_watcher.errors.get(account.address)
         status = trouble or " · ".join([account.name, *([_("refusals are read")] if account.incoming else [])])
         labels = column(label(account.address, "medium"), label(status, "small", wrap=True), spacing=0)
         change = button(_("Change…"), on=partial(self._open, account), compact=True)

@@ -10,7 +10,6 @@ from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MailingRoute
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.newsletter.rows import EndedConsent
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 
@@ -24,7 +23,7 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
     """
     app = context.opened
 
-    def read(_progress: Progress) -> MessageRow | EndedConsent | None:
+    def read(_progress: Progress) -> MessageRow | str:
         if file.suffix.casefold() != ".eml":
             raise UserError(
                 N_(
@@ -37,13 +36,13 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
         except OSError as error:
             raise UserError(N_("“{name}” is no longer there: it was moved or deleted."), name=file.name) from error
         if len(content) > _MAX_FILE_BYTES:
-            return None
-        return app.outbox.import_bounce_report(content) or app.newsletter.process_unsubscribe_reply(content)
+            return ""
+        return app.outbox.import_bounce_report(content) or app.outbox.import_unsubscribe_reply(content)
 
-    def on_done(result: MessageRow | EndedConsent | None) -> None:
+    def on_done(result: MessageRow | str) -> None:
         if isinstance(result, MessageRow):
             context.go_to(MailingRoute(result.mailing_id))
-        elif result is None:
+        elif not result:
             message = _("“{name}” tells of no message that was sent from here.", name=file.name)
             context.notify(message, kind="refused")
 

@@ -11,9 +11,7 @@ from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list
 from secretariat.core.routes import MailingRoute
-from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.debounce import make_debounce_timer
 
@@ -71,8 +69,8 @@ class BounceWatcher(QObject):
     def _on_polled(self, app: Application, result: MailboxScanResult) -> None:
         if app is not self._context.app:
             return  # The association file was closed during the poll.
-        for opt_out in result.ended:
-            self._context.notify(_(UNSUBSCRIBED_MESSAGES[opt_out.purpose], name=format_list(opt_out.names)))
+        for notice in result.opt_outs:
+            self._context.notify(notice)
         if result.messages:
             first, *others = result.messages
             message = ngettext(

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import DuesRoute, EventRoute, MeetingRoute
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import IN_PROGRESS_STATES, NEEDS_REVIEW_STATES, SENT_STATES, MessageState
@@ -160,7 +159,8 @@ class MailingPanel(SidePanel):
     def _show(self, data: MailingPanelData) -> None:
         self._row, self._messages, self._stale_ids = data
         mailing = self._row
-        self.family.set_state(mailing_text.format_category(mailing))
+        topic = mailing_text.find_topic(mailing, self._context.features)
+        self.family.set_state(_(topic.label) if topic and topic.label else _("Mail"))
         state = mailing_text.build_status_pill(mailing)
         self.state.set_state(state.text, state.tone, state.sign)
         self.title.setText(mailing.title)
@@ -291,13 +291,9 @@ class MailingPanel(SidePanel):
 
     def fill_menu(self, menu: QMenu, mailing: MailingRow) -> None:
         """Add to a menu the actions available for a mailing in its current state."""
-        go, about, actions = self._context.go_to, mailing.about_id, self._actions
-        if mailing.about_table == "meeting" and about is not None:
-            menu.addAction(_("Open the meeting"), lambda: go(MeetingRoute(about)))
-        elif mailing.about_table == "event" and about is not None:
-            menu.addAction(_("Open the event"), lambda: go(EventRoute(about)))
-        elif mailing.about_table == "campaign":
-            menu.addAction(_("See the dues"), lambda: go(DuesRoute()))
+        topic, actions = mailing_text.find_topic(mailing, self._context.features), self._actions
+        if topic is not None and (route := topic.find_route(mailing)) is not None:
+            menu.addAction(_(topic.link_label), lambda: self._context.go_to(route))
         menu.addAction(_("All recipients…"), lambda: open_mailing_recipients(self, self._context, mailing))
         if any(state in mailing.letters for state in (MessageState.POSTED, MessageState.RETURNED)):
             menu.addAction(_("A letter came back…"), lambda: open_returned_letter_dialog(self, self._context))

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import SEND_DELAY_S, MessageState
 from secretariat.features.mail.ui.composer.footer_text import format_queued_notice
@@ -105,13 +106,13 @@ class MailingActions(QObject):
     def _preview_resent_letters(self, letter: MessageRow, _result: object) -> None:
         app = self._context.opened
         self._preview(
-            letter.title, lambda target, progress: app.print_resent_letters(letter.mailing_id, target, progress)
+            letter.title, lambda target, progress: print_resent_letters(app, letter.mailing_id, target, progress)
         )
 
     def print_letters(self, mailing: MailingRow) -> None:
         """Reopen the print preview of a mailing's unposted letters."""
         app = self._context.opened
-        self._preview(mailing.title, lambda target, progress: app.print_letters(mailing.id, target, progress))
+        self._preview(mailing.title, lambda target, progress: print_letters(app, mailing.id, target, progress))
 
     def _preview(self, title: str, work: PdfWriteFunction) -> None:
         waiting = _("Writing the letters")

@@ -26,6 +26,7 @@ from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
 from secretariat.features.mail.ui.outbox_actions import MailingActions
 from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.mail.ui.table_columns import build_mailing_columns
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -85,7 +86,9 @@ class MailPage(Page):
         self.bar.add_right(self.drafts_menu.button, self.write)
 
     def _build_list(self) -> None:
-        self.card = SendingProgressCard(self.context.mail_sender, self.context.opened.store.workstation)
+        self.card = SendingProgressCard(
+            self.context.shared(BackgroundMailSender), self.context.opened.store.workstation
+        )
         self.model = RowTableModel(
             build_mailing_columns(self.context.to_local_time, self.context.today),
             search=lambda _row: "",

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import SENT_STATES, MessageState, SendingHaltReason
-from secretariat.features.mail.ui.background_sender import BackgroundMailSender
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import set_icon
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

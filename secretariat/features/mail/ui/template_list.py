@@ -12,9 +12,9 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.routes import EditTemplateRoute
 from secretariat.features.association.commands import SetTemplate
-from secretariat.features.mail.template_types_and_examples import GROUPS
+from secretariat.features.mail.templates import declare_member_letter, list_letter_templates
+from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.mail.ui.composer.drafts import build_template_draft_key, build_typed_text_key
-from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -114,18 +114,18 @@ class TemplateList(Page):
             row.kind: self.context.to_local_time(row.created_at).date() for row in reversed(app.outbox.mailings())
         }
         changed = app.association.customised_template_names()
-        kinds = [(group, kind) for group, kinds in GROUPS.items() for kind in kinds]
-        kinds += [(kinds[-1][0], kind) for kind in list_custom_templates(changed)]
+        kinds = list_letter_templates(app.enabled_features)
+        kinds += [declare_member_letter(template=template) for template in list_custom_templates(changed)]
         return tuple(
             TemplateListRow(
                 id=index,
                 name=kind.name,
-                label=_(kind.label),
-                used_for=_(group),
+                label=_(kind.template.label),
+                used_for=_(kind.group),
                 last_on=last_sent_on.get(kind.name),
                 is_changed=kind.name in changed,
             )
-            for index, (group, kind) in enumerate(kinds, start=1)
+            for index, kind in enumerate(kinds, start=1)
         )
 
 

@@ -13,6 +13,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.signed_qr_codes import build_proxy_code
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
 from secretariat.features.mail.text.merge_fields import (
@@ -31,7 +32,6 @@ from secretariat.features.meetings.rules import AssemblyPart, DocumentState, com
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.features.meetings.text import (
     TO_MEETING,
-    capitalise_first,
     format_day_count,
     format_deadline,
     format_majorities,

@@ -5,17 +5,12 @@ from __future__ import annotations
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, QuorumFigures
-from secretariat.features.meetings.text import (
-    OF_MEETING,
-    capitalise_first,
-    format_meeting_time,
-    format_quorum_share,
-    join_clauses,
-)
+from secretariat.features.meetings.text import OF_MEETING, format_meeting_time, format_quorum_share, join_clauses
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 

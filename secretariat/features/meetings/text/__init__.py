@@ -8,6 +8,7 @@ from datetime import date, time
 
 from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
 from secretariat.features.meetings.rules import ConvocationDeadline, QuorumFigures, Reason
 
@@ -65,10 +66,6 @@ def spell_out_number(number: int) -> str:
     """Spell out a common small number, e.g. « quinze »; return digits for the others."""
     spelled = _NUMBERS.get(number)
     return _(spelled) if spelled else str(number)
-
-
-def capitalise_first(text: str) -> str:
-    return text[:1].upper() + text[1:]
 
 
 def format_reasons(reasons: Sequence[Reason]) -> str:

@@ -188,6 +188,7 @@ PROXY = TemplateType(
         ),
     ),
     parts=("giver", "scope", "return"),
+    has_subject=False,
 )
 _BASIC_FIELDS = add_common_fields(
     {name: MERGE_FIELDS[name] for name in ("to_meeting", "meeting", "title", "reference", "day", "hour", "place")}

@@ -6,14 +6,10 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.text import (
-    capitalise_first,
-    explain_quorum,
-    format_quorum_summary,
-    format_vote_count,
-)
+from secretariat.features.meetings.text import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Gauge, Legend

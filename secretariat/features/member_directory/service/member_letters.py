@@ -13,16 +13,16 @@ from secretariat.core.i18n import _
 from secretariat.features.association.queries import load_customised_template_names
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.mail.text.template_engine import with_custom_merge_fields
-from secretariat.features.member_directory import queries
-from secretariat.features.member_directory.member_letter_content import DATA_JSON_KEY, DATA_PDF_KEY, MemberLetters
-from secretariat.features.member_directory.member_letter_templates import (
+from secretariat.features.mail.text.member_templates import (
     CERTIFICATE,
     DATA_ANSWER,
     LETTER,
     TEMPLATES,
     list_custom_templates,
 )
+from secretariat.features.mail.text.template_engine import with_custom_merge_fields
+from secretariat.features.member_directory import queries
+from secretariat.features.member_directory.member_letter_content import DATA_JSON_KEY, DATA_PDF_KEY, MemberLetters
 from secretariat.features.members.queries.addressees import find_contact_ids_by_name, load_addressees
 from secretariat.features.members.queries.custom_fields import load_custom_fields, load_extra_values
 from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from operator import attrgetter
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -17,13 +18,14 @@ from secretariat.core.postal_addresses import (
     format_address_lines,
     get_address_country,
 )
+from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.queries import NoAssociationError, load_association_detail
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party, PartyAddress
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES, MemberEmailResolver
-from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind
+from secretariat.features.members.rows import MemberAddressee, PayerRow
+from secretariat.features.members.rules import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 DUES_RECIPIENT_ROLES = (ContactRoleKind.INVOICING, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
@@ -230,3 +232,39 @@ def _select_role_holders(on: date) -> Query:
         )
         .order_by(Contact.organisation_id, Contact.position, Contact.id)
     )
+
+
+def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
+    """Load the unarchived current and former members, sorted by name with former members last."""
+    has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
+    search_columns = (Party.short_name, Party.siret, Party.ridet)
+    query = (
+        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left, *search_columns)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Party.is_archived.is_(False))
+        .group_by(Party.id, Party.name, Party.sort_key, *search_columns)
+        .order_by(has_left, Party.sort_key, Party.id)
+    )
+    people: defaultdict[int, list[str]] = defaultdict(list)
+    contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
+    for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
+        people[organisation_id].append(name)
+    return tuple(
+        PayerRow(
+            party_id=id_,
+            number=number,
+            name=name,
+            sort_key=sort_key,
+            search_key=search_key(name, number, *people[id_], *others),
+            people=tuple(people[id_]),
+            has_left=bool(is_gone),
+        )
+        for id_, number, name, sort_key, is_gone, *others in session.execute(query)
+    )
+
+
+def load_active_member_ids(session: Session) -> tuple[int, ...]:
+    """Load the party ids of the active, unarchived members, sorted by name."""
+    active = select(Membership.party_id).where(Membership.state == State.ACTIVE)
+    query = select(Party.id).where(Party.id.in_(active), Party.is_archived.is_(False))
+    return tuple(session.scalars(query.order_by(Party.sort_key, Party.id)))

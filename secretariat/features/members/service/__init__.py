@@ -30,6 +30,7 @@ from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
 from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
 from secretariat.features.members.mutations.rename_and_convert_party import toggle_party_kind
+from secretariat.features.members.queries.addressees import load_active_member_ids, load_payer_rows
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -71,6 +72,8 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
     categories = query_method(queries.load_categories)
     colleges = query_method(queries.load_colleges)
     domains = query_method(queries.load_domains)
+    picker_rows = query_method(load_payer_rows)
+    active_ids = query_method(load_active_member_ids)
     survivors = query_method(load_merge_survivors)
     duplicates = query_method(find_duplicate_members)
 

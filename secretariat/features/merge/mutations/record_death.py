@@ -12,6 +12,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.service.registration_and_check_in import promote_waiting
+from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.members.models import Consent, Contact
 from secretariat.features.members.mutations.edit_member import end_contact
 from secretariat.features.members.mutations.membership_states import change_membership_state
@@ -28,7 +29,6 @@ from secretariat.features.merge.queries.death_impact import (
     load_person_contacts,
 )
 from secretariat.features.merge.queries.employer_change_impact import iter_upcoming_registrations, load_departure_impact
-from secretariat.features.merge.queries.mail_to_deceased import DEATH_RECORDED
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.task_mutations import flag_tasks_of_deceased
 

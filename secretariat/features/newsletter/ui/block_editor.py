@@ -18,6 +18,7 @@ from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, TenderRow
 from secretariat.features.newsletter.rules import STANDARD_BLOCKS, WITH_FILE, BlockKind, IssueState
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui import page_summary_labels
 from secretariat.features.newsletter.ui.block_list import BlockFrame, NewsletterBlockList
 from secretariat.features.newsletter.ui.dates_and_newcomers_blocks import NewcomersBlock, UpcomingDatesBlock
@@ -51,10 +52,12 @@ class NewsletterBlockEditor(QObject):
         self.view = NewsletterBlockList(self._add_row)
         self._frames: dict[int, BlockFrame] = {}
         self.view.moved.connect(
-            lambda id_, index: page.run_change(lambda app, week: app.newsletter.move_block(week, id_, index))
+            lambda id_, index: page.run_change(
+                lambda app, week: app.service(NewsletterService).move_block(week, id_, index)
+            )
         )
         self.programme.chosen.connect(
-            lambda keys: page.run_change(lambda app, week: app.newsletter.choose_dates(week, keys))
+            lambda keys: page.run_change(lambda app, week: app.service(NewsletterService).choose_dates(week, keys))
         )
         self.tenders.readers_requested.connect(self._list_readers)
         self.tenders.unreached_members_requested.connect(self._list_without_domains)
@@ -115,7 +118,7 @@ class NewsletterBlockEditor(QObject):
         frame = BlockFrame(block, self._build_block_body(block))
         frame.switched.connect(partial(self._set_block_enabled, block.id))
         frame.removed.connect(
-            lambda: self._page.run_change(lambda app, week: app.newsletter.remove_block(week, block.id))
+            lambda: self._page.run_change(lambda app, week: app.service(NewsletterService).remove_block(week, block.id))
         )
         if block.kind is BlockKind.PROGRAMME:
             frame.link.clicked.connect(self.toggle_date_selection)
@@ -141,7 +144,9 @@ class NewsletterBlockEditor(QObject):
 
     def _set_block_enabled(self, block_id: int, is_on: bool) -> None:
         self._page.run_change(
-            lambda app, week: app.newsletter.set_block(SetBlock(week=week, block_id=block_id, is_on=is_on))
+            lambda app, week: app.service(NewsletterService).set_block(
+                SetBlock(week=week, block_id=block_id, is_on=is_on)
+            )
         )
 
     def toggle_date_selection(self) -> None:
@@ -162,7 +167,7 @@ class NewsletterBlockEditor(QObject):
             _("Who reads it"),
             tender.title,
             _("See the letter"),
-            lambda app: app.newsletter.list_tender_readers(tender.id),
+            lambda app: app.service(NewsletterService).list_tender_readers(tender.id),
             self._page.open_letter,
         ).open()
 
@@ -174,7 +179,7 @@ class NewsletterBlockEditor(QObject):
             _("Members without a domain"),
             _("No call for tenders reaches them."),
             _("Complete"),
-            lambda app: app.newsletter.list_readers_without_domains(),
+            lambda app: app.service(NewsletterService).list_readers_without_domains(),
             lambda party_id: self._context.go_to(MemberRoute(party_id)),
         ).open()
 
@@ -204,7 +209,8 @@ class NewsletterBlockEditor(QObject):
         """Append a block to the issue, first asking for the file of an image or document."""
         if kind not in WITH_FILE:
             self._page.run_change(
-                lambda app, week: app.newsletter.add_block(AddBlock(week=week, kind=kind)), self._focus_block
+                lambda app, week: app.service(NewsletterService).add_block(AddBlock(week=week, kind=kind)),
+                self._focus_block,
             )
             return
         pattern = _IMAGE_PATTERNS if kind is BlockKind.IMAGE else "*"
@@ -216,7 +222,7 @@ class NewsletterBlockEditor(QObject):
                 owner=self,
                 lane="files",
                 on_done=lambda loaded_file: self._page.run_change(
-                    lambda app, week: app.newsletter.add_block(
+                    lambda app, week: app.service(NewsletterService).add_block(
                         AddBlock(week=week, kind=kind, file_name=loaded_file.name, content=loaded_file.content)
                     ),
                     self._focus_block,

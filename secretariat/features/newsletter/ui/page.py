@@ -26,6 +26,7 @@ from secretariat.features.mail.ui.composer.recipient_selection import ComposerRe
 from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui.block_editor import NewsletterBlockEditor
 from secretariat.features.newsletter.ui.page_header_and_footer import NewsletterIssueHeader, SentIssueFooter
 from secretariat.features.newsletter.ui.subject_field import SubjectField
@@ -57,7 +58,7 @@ class NewsletterPageData:
     def load(cls, app: Application) -> NewsletterPageData:
         """Load the current issue's letters, the association, the domains and the accounts without a password."""
         domains = tuple(domain.name for domain in app.members.domains())
-        letters = app.newsletter.letters().without_bounced_addresses(app.outbox.bounced_addresses())
+        letters = app.service(NewsletterService).letters().without_bounced_addresses(app.outbox.bounced_addresses())
         return cls(letters, app.association.detail(), domains, list_accounts_without_password(app))
 
 
@@ -99,7 +100,7 @@ class NewsletterPage(BaseComposerPage):
         self.message.mail.edit_requested.connect(self.subject.start_editing)
         self.message.change.clicked.connect(self.activate)
         self.subject.renamed.connect(
-            lambda text: self.run_change(lambda app, week: app.newsletter.set_subject(week, text))
+            lambda text: self.run_change(lambda app, week: app.service(NewsletterService).set_subject(week, text))
         )
         for keys, call in (
             (QKeySequence.StandardKey.Paste, self._paste),
@@ -198,15 +199,15 @@ class NewsletterPage(BaseComposerPage):
         self._stack.setCurrentIndex(_EMPTY if is_empty else _PARTS)
 
     def _prepare_next(self) -> None:
-        self.run_change(lambda app, _week: app.newsletter.prepare_next(), lambda _week: self.activate())
+        self.run_change(lambda app, _week: app.service(NewsletterService).prepare_next(), lambda _week: self.activate())
 
     def _skip(self) -> None:
-        self.run_change(lambda app, week: app.newsletter.skip(week))
+        self.run_change(lambda app, week: app.service(NewsletterService).skip(week))
 
     def _write_anyway(self) -> None:
         self._write_anyway_week = self.issue.week
         if self.issue.state is IssueState.SKIPPED:
-            self.run_change(lambda app, week: app.newsletter.resume(week))
+            self.run_change(lambda app, week: app.service(NewsletterService).resume(week))
         self.refresh_view()
         self.activate()
 

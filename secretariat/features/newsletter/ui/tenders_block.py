@@ -14,6 +14,7 @@ from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.newsletter.commands import SaveTender
 from secretariat.features.newsletter.rows import IssueDetail, TenderRow
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui.page_summary_labels import format_tender_summary
 from secretariat.features.newsletter.ui.text_block_field import get_clipboard_link
 from secretariat.ui import theme
@@ -85,7 +86,7 @@ class TenderForm(QWidget):
         if link:
             self.form.restore_draft({"link": link})
             self._link.home(False)
-            newsletter = self._context.opened.newsletter
+            newsletter = self._context.opened.service(NewsletterService)
             act(
                 self._context,
                 lambda _progress: newsletter.suggest_tender_from_link(link),
@@ -126,7 +127,7 @@ class TenderForm(QWidget):
                 self._context,
                 self.form,
                 command,
-                self._context.opened.newsletter.save_tender,
+                self._context.opened.service(NewsletterService).save_tender,
                 on_done=lambda _id: self.discard_and_close(),
                 on_refused=on_error,
                 owner=self,
@@ -144,7 +145,7 @@ class TenderForm(QWidget):
         self.closed.emit()
 
     def _remove(self) -> None:
-        newsletter, tender = self._context.opened.newsletter, self.tender
+        newsletter, tender = self._context.opened.service(NewsletterService), self.tender
         act(
             self._context,
             lambda _progress: newsletter.remove_tender(tender.id),

@@ -8,6 +8,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.features.newsletter.commands import SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters
+from secretariat.features.newsletter.service import NewsletterService
 
 if TYPE_CHECKING:
     from secretariat.features.newsletter.ui.page import NewsletterPage
@@ -77,7 +78,7 @@ class NewsletterTextDrafts:
                 del self.texts[command.block_id]
                 self._store_draft()
 
-        job = self._page.run_change(lambda app, _week: app.newsletter.set_block(command), on_saved)
+        job = self._page.run_change(lambda app, _week: app.service(NewsletterService).set_block(command), on_saved)
         job.ended.connect(lambda: self._saving.pop(command.block_id, None))
 
     def _get_draft_key(self) -> str:

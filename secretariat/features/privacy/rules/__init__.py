@@ -43,8 +43,6 @@ VOUCHER_YEARS = 10
 """Retention of invoices and accounting files (Code de commerce, art. L123-22)."""
 DEBT_YEARS = 5
 """Limitation period for unpaid dues (Code civil, art. 2224)."""
-ACCESS_ANSWER_KIND = "data_answer"
-"""Mailing kind of the letter that answers an access request."""
 
 
 def compute_answer_deadline(received_on: date, *, is_extended: bool = False) -> date:

@@ -10,9 +10,9 @@ from PySide6.QtCore import Qt
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import PersonalDataRoute, Route, WriteToMembersRoute
+from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.privacy.rows import DataSubjectRow, PersonalDataDossier
-from secretariat.features.privacy.rules import ACCESS_ANSWER_KIND
 from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
 from secretariat.features.privacy.ui.person_data_summary import PersonalDataSummary

@@ -17,8 +17,8 @@ from secretariat.core.money import get_currency
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
-from secretariat.features.dues.rows import PayerRow
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit, format_payer_label
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit, format_payer_label
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.commands import (
     THRESHOLD_FIELDS,

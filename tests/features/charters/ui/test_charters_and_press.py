@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.routes import ChartersRoute, MemberRoute, MembersRoute, NewPressReleaseRoute, PreviousPageRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach
 from secretariat.features.charters.ui.page import ChartersPage
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
@@ -200,7 +201,7 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
         if recipient.exclusion_reason is None
     }
     assert page.card.ask.text() == f"Solliciter {len(chosen)}"
-    mailing = app.queue_mailing(letters, chosen, enclosures=(), held_s=600)
+    mailing = queue_mailing(app, letters, chosen, enclosures=(), held_s=600)
     settle(opened)
     assert page.card.ask.text() == "Voir l’envoi"
     app.outbox.mark_sent(mailing)

@@ -27,6 +27,7 @@ from secretariat.features.dues.rules.reminder_schedule import ReminderHold, Remi
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.members.rules import Channel
@@ -178,7 +179,7 @@ def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_pai
 def _remind(app: Application, party_id: int, *channels: Channel) -> int:
     """Write the reminder of one member; its mailing."""
     text = app.dues_letters.prepare_reminders([party_id])
-    return int(app.queue_mailing(text, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
+    return int(queue_mailing(app, text, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
 
 
 def _answer(app: Application, state: MessageState, reply: str) -> None:

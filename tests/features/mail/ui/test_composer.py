@@ -13,14 +13,15 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.routes import ComposerRoute, MembersRoute, WriteToMembersRoute, WriteToParticipantsRoute
 from secretariat.features.association.commands import SaveSignatory, SetTemplate
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.mail.ui import eml_drafts_folder_picker
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
 from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.mail.ui.composer.email_preview import EmailPreview
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.recipient_selection import EMAIL_AND_PAPER
-from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.models import Contact
@@ -482,8 +483,8 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
     (reader,) = [recipient for recipient in composer.correspondence.addressees if recipient.party_id == firm.id]
     assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
     assert "WYZYNSKI" in " ".join(reader.address_lines)
-    mailing = app.queue_mailing(
-        composer.correspondence, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"
+    mailing = queue_mailing(
+        app, composer.correspondence, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"
     )
     copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
     assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"]

@@ -16,6 +16,7 @@ from secretariat.features.mail.sender import MailSender
 from secretariat.features.mail.ui import account_dialog as account_module
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
 from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.net import imap_mailbox_reader
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.bounce_samples import POSTFIX, build_raw_report
@@ -195,11 +196,11 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
     write_to(app, EMAIL, EMAIL)
     hands.wait()
     notice.dismiss()
-    opened.context.mail_sender.start()
+    opened.context.shared(BackgroundMailSender).start()
     hands.wait()
     assert notice.isHidden()  # there is no address to send from yet
     save_mail_account(opened.settings, account(server), PASSWORD)
-    opened.context.mail_sender.start()
+    opened.context.shared(BackgroundMailSender).start()
     hands.wait()
     assert len(server.readers) == 2
     assert "l’envoi reprend, encore 2 e-mails" in notice.text.text()
@@ -225,7 +226,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
-        watch = opened.context.mail_sender.bounce_watcher
+        watch = opened.context.shared(BackgroundMailSender).bounce_watcher
         assert watch.is_polling_soon
         watch.poll()
         hands.wait()

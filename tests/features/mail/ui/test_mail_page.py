@@ -18,6 +18,7 @@ from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import MessageState, ReturnReason, StaleReason
 from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
@@ -455,7 +456,7 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: Mai
         "Bonjour."
     )
     ways = {recipient.party_id: (Channel.PAPER,) for recipient in text.addressees}
-    page = driver.open(MailingRoute(app.queue_mailing(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")))
+    page = driver.open(MailingRoute(queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")))
     assert not page.panel.moved.isVisible()
     member = app.members.member(text.addressees[1].party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
@@ -473,7 +474,7 @@ def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
         recipient for recipient in text.addressees if recipient.address_lines and not recipient.exclusion_reason
     ][:2]
     ways = {recipient.party_id: (Channel.PAPER,) for recipient in (paid, other)}
-    mailing = app.queue_mailing(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
+    mailing = queue_mailing(app, text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
     page = driver.open(MailingRoute(mailing))
     assert not page.panel.stale_warning.isVisible()
     app.dues.record_payment(

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
+from secretariat.features.mail.text.member_templates import LETTER
 from secretariat.features.mail.text.template_engine import CompiledTemplate, TemplateType
 from secretariat.features.mail.ui.template_editor.editor_widget import LetterTemplateEditor
 from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList
@@ -19,7 +20,6 @@ from secretariat.features.mail.ui.template_editor.merge_field_value_popup import
 from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, MERGE_FIELDS, PROXY
-from secretariat.features.member_directory.member_letter_templates import LETTER
 from secretariat.ui import theme
 from tests.helpers.rules.template_passages import TEXTS
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -7,14 +7,14 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import MailRoute
 from secretariat.features.association.commands import SetTemplate
-from secretariat.features.mail.template_samples import build_template_sample
-from secretariat.features.mail.template_types_and_examples import TEMPLATES
+from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.rules.template_passages import TEMPLATES
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import MailingRoute, Route, SendConvocationRoute
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
@@ -352,7 +353,7 @@ def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
 ) -> None:
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
     chosen = {party_id: (channel,) for party_id, channel in load_default_channels(app, sample.meeting_id).items()}
-    mailing = app.queue_mailing(text, chosen, enclosures=(), sender="bureau@asso.example")
+    mailing = queue_mailing(app, text, chosen, enclosures=(), sender="bureau@asso.example")
     settle()
     assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
     (listed,) = [row for row in app.meetings.meetings() if row.is_sending]

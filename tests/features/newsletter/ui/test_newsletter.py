@@ -19,6 +19,7 @@ from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.rules import BlockKind, IssueState
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui.block_list import BlockFrame
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
@@ -91,7 +92,7 @@ def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_le
     assert "Bonjour Claire,\nBel été à tous\n" in read(page)
     assert len(app.history()) == before  # it is a draft until the cursor leaves it
     hands.click(page.parts.tenders.link)
-    assert "Bel été à tous" in app.newsletter.issue().blocks[0].text
+    assert "Bel été à tous" in app.service(NewsletterService).issue().blocks[0].text
     assert len(app.history()) == before + 1
     assert "Bel été à tous" in read(page)
 
@@ -115,7 +116,10 @@ def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
 ) -> None:
     tender_row = TenderRow(id=0, title="Audit de la mairie", link=LINK, answer_by=date(2027, 6, 20), domains=(SAFETY,))
     monkeypatch.setattr(
-        type(app.newsletter._service), "suggest_tender_from_link", lambda _self, _link: tender_row, raising=False
+        type(app.service(NewsletterService)._service),
+        "suggest_tender_from_link",
+        lambda _self, _link: tender_row,
+        raising=False,
     )
     QApplication.clipboard().setText(LINK)
     hands.press("Ctrl+V")
@@ -131,7 +135,10 @@ def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
 ) -> None:
     tender_row = TenderRow(id=0, title="Accueil - marches.example", domains=(SAFETY,))
     monkeypatch.setattr(
-        type(app.newsletter._service), "suggest_tender_from_link", lambda _self, _link: tender_row, raising=False
+        type(app.service(NewsletterService)._service),
+        "suggest_tender_from_link",
+        lambda _self, _link: tender_row,
+        raising=False,
     )
     page.parts.start_tender_from_link(LINK)
     form = page.parts.tenders.form
@@ -255,7 +262,7 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
 def test_without_anything_to_say_the_page_says_until_when(
     page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
-    app.newsletter.remove_tender(page.issue.tenders[0].id)
+    app.service(NewsletterService).remove_tender(page.issue.tenders[0].id)
     app.store.clock.instant = datetime(2027, 7, 12, 9, 0, tzinfo=ZoneInfo("Europe/Paris"))  # type: ignore[attr-defined]
     event(app, "La rentrée", date(2027, 9, 7))
     hands.wait(300)
@@ -291,11 +298,11 @@ def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
     hands.type("Bel été")
     hands.wait(600)
     block_id = page.issue.blocks[0].id
-    app.newsletter.set_block(SetBlock(week=page.issue.week, block_id=block_id, text="Bonnes vacances"))
+    app.service(NewsletterService).set_block(SetBlock(week=page.issue.week, block_id=block_id, text="Bonnes vacances"))
     hands.wait(300)
     page.typed.save()
     hands.wait(300)
-    for text in (app.newsletter.issue().blocks[0].text, page.parts.texts[block_id].text()):
+    for text in (app.service(NewsletterService).issue().blocks[0].text, page.parts.texts[block_id].text()):
         assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
 
 
@@ -309,7 +316,7 @@ def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterP
 def test_a_part_that_is_removed_while_it_is_typed_in_holds_nothing_up(
     page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
-    block_id = app.newsletter.add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
+    block_id = app.service(NewsletterService).add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
     hands.wait(300)
     page.typed.update_text(block_id, "Perdu")
     app.undo()

@@ -15,11 +15,11 @@ from secretariat.core.routes import (
     MeetingsRoute,
     ProjectRoute,
 )
-from secretariat.features.dues.ui.shared.member_search_field import format_payer_label
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.features.projects.rules import Opinion, ProjectStage
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction, choose_next_project_action

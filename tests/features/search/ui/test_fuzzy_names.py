@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from secretariat.core.routes import DuesRoute, MembersRoute, Route
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser

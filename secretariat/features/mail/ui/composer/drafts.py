@@ -11,10 +11,10 @@ from textwrap import shorten
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import EditTemplateRoute, Route, WriteToMembersRoute
+from secretariat.core.routes import ComposerRoute, EditTemplateRoute, Route, WriteToMembersRoute
 from secretariat.features.association.default_letter_texts import load_default_template
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX
+from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import Draft, FormDrafts
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -24,21 +24,17 @@ _SENT_PREFIX, _MAX_SENT_DRAFTS = "writing-sent:", 10
 _TEMPLATE_SYNTAX, _EXCERPT_LENGTH = re.compile(r"\{[{%#].*?[}%#]\}|\*\*"), 48
 
 
-def list_route_record_ids(route: Route | None) -> list[int]:
-    """Return the sorted ids of the members, payments or invoices in a route."""
-    return sorted(
-        record_id
-        for attribute in ("party_ids", "payment_ids", "invoice_ids")
-        for record_id in getattr(route, attribute, ())
-    )
-
-
-def build_draft_key(route: Route | None, text: Correspondence) -> str:
+def build_draft_key(route: ComposerRoute | None, text: Correspondence) -> str:
     """Build the storage key of a draft; it depends on the recipients, so that drafts are never mixed up."""
     if isinstance(route, EditTemplateRoute):
         return build_template_draft_key(route.name, is_copy=route.is_copy)
-    name, ids = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}", list_route_record_ids(route)
-    return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name + getattr(route, "draft", "")
+    name, ids = (
+        f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}",
+        sorted(route.record_ids if route else ()),
+    )
+    if ids:
+        return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}"
+    return name + route.draft if isinstance(route, WriteToMembersRoute) else name
 
 
 def build_template_draft_key(kind: str, *, is_copy: bool = False) -> str:

@@ -12,18 +12,19 @@ from PySide6.QtCore import QObject, QTimer
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.features.association.service import TemplateConflictError
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
-from secretariat.features.mail.template_types_and_examples import check_template_content
+from secretariat.features.mail.templates import check_template_content, get_letter_template
+from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
 from secretariat.features.mail.text.template_engine import find_merge_field
 from secretariat.features.mail.ui.composer.correspondence_loading import can_add_recipients, find_merge_field_route
 from secretariat.features.mail.ui.composer.drafts import build_typed_text_key
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
 from secretariat.features.mail.ui.template_editor.edit_conflict import confirm_template_overwrite
-from secretariat.features.member_directory.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
 from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
@@ -123,11 +124,14 @@ class ComposerEditMode(QObject):
                 (recipient.addressee, composer.recipients.gets_email(recipient))
                 for recipient in composer.recipients.selected()
             ]
+
+            def build_values(_progress: Progress) -> list[dict[str, Any]]:
+                get_letter_template(text.kind)  # import the declarations here rather than at the first keystroke
+                return [{**text.build_merge_values(addressee), "by_email": by_email} for addressee, by_email in people]
+
             act(
                 self._context,
-                lambda _progress: [
-                    {**text.build_merge_values(addressee), "by_email": by_email} for addressee, by_email in people
-                ],
+                build_values,
                 lane="files",
                 owner=composer,
                 on_done=partial(self._open, text),

@@ -9,8 +9,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.mail.ui.composer.recipient_selection import RecipientExclusion
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel

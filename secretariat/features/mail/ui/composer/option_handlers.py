@@ -11,15 +11,13 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import WriteToMembersRoute, WriteToParticipantsRoute
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rows import MailAttachment
-from secretariat.features.mail.ui.composer.correspondence_loading import build_correspondence_loader, can_add_recipients
+from secretariat.features.mail.ui.composer.correspondence_loading import can_add_recipients
 from secretariat.features.mail.ui.composer.drafts import has_draft_text
 from secretariat.features.mail.ui.composer.excluded_recipients import format_exclusion_reason
 from secretariat.features.mail.ui.composer.preview_rendering import list_enclosures, read_mail_attachment
 from secretariat.features.mail.ui.composer.recipient_selection import DeliveryChannels
-from secretariat.features.members.rules import State
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
 
@@ -76,9 +74,8 @@ class ComposerOptionHandlers(QObject):
         if not has_draft_text(composer.context.drafts, composer.draft_name()):
             # the recipients move to the new template's draft
             composer.context.drafts.discard(composer.draft_name())
-        if isinstance(composer.route, (WriteToMembersRoute, WriteToParticipantsRoute)):
-            composer.route = replace(composer.route, kind=kind)
-            composer.loader = build_correspondence_loader(composer.route)
+        if composer.route is not None:
+            composer.route = composer.route.with_kind(kind)
             composer.reload()
 
     def _choose_channels(self, channels: DeliveryChannels) -> None:
@@ -138,7 +135,7 @@ class ComposerOptionHandlers(QObject):
 
         act(
             composer.context,
-            lambda _progress: tuple(row.id for row in app.overview.rows() if row.state is State.ACTIVE),
+            lambda _progress: app.members.active_ids(),
             on_done=add,
             owner=composer,
         )

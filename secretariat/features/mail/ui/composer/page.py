@@ -11,6 +11,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import (
@@ -22,13 +23,11 @@ from secretariat.core.routes import (
     WriteToMembersRoute,
 )
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.mail.ui.composer import drafts as composer_drafts
 from secretariat.features.mail.ui.composer.correspondence_loading import (
     ComposerData,
-    CorrespondenceLoader,
-    build_correspondence_loader,
     can_add_recipients,
-    get_preselected_party_ids,
     is_single_recipient_route,
 )
 from secretariat.features.mail.ui.composer.dry_run_validation import MailValidationResult
@@ -48,6 +47,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
+CorrespondenceLoader = Callable[[Application, ComposerRoute, Mapping[int, str]], Correspondence]
+
 _NO_LIMIT = 16_777_215  # Qt's QWIDGETSIZE_MAX
 
 
@@ -60,8 +61,8 @@ class MailComposerPage(BaseComposerPage):
         super().__init__(context, parent)
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        self.route: Route | None = None
-        self.loader: CorrespondenceLoader
+        self.route: ComposerRoute | None = None
+        self._loader: CorrespondenceLoader = load_correspondence
         # member id -> name of the contact by which the member was found
         self.added: Mapping[int, str] = {}
         self._test_sent_at = self._previous_page = ""
@@ -109,7 +110,7 @@ class MailComposerPage(BaseComposerPage):
         if isinstance(route, ComposerRoute) and (route != self.route or self.correspondence is None):
             if type(route) is ComposerRoute:  # « Écrire » always starts a new letter
                 route = WriteToMembersRoute(draft=uuid4().hex)
-            self.start_composing(route, build_correspondence_loader(route))
+            self.start_composing(route)
         self.list.table.setFocus()
 
     def activate(self) -> None:
@@ -157,12 +158,13 @@ class MailComposerPage(BaseComposerPage):
 
     # Loading
 
-    def start_composing(self, route: Route, loader: CorrespondenceLoader) -> None:
-        """Show the correspondence from ``loader`` with its draft, and reload it whenever its data changes."""
+    def start_composing(self, route: ComposerRoute, loader: CorrespondenceLoader = load_correspondence) -> None:
+        """Show the correspondence of a route with its draft, and reload it whenever its data changes."""
         self.keep_draft()
         self.editing.reset()
+        self._loader = loader
         self.choices.files = {}
-        self.route, self.correspondence, self.loader, self.added, self._test_sent_at = route, None, loader, {}, ""
+        self.route, self.correspondence, self.added, self._test_sent_at = route, None, {}, ""
         self.list.reset_filters()
         self.recipients.reset()
         self.update_layout()
@@ -170,12 +172,16 @@ class MailComposerPage(BaseComposerPage):
 
     def reload(self) -> None:
         """Load the text and recipients; sending is disabled until they are shown and validated."""
-        loader, added = self.loader, self.added
+        route, added, loader = self.route, self.added, self._loader
+        if route is None:
+            return
         self.validator.stop()
         self.validation = None
         self.refresh_summary()
         self.query.set_query(
-            lambda app: ComposerData.load(app, loader(app, added)), self._on_loaded, on_refused=self._on_load_failed
+            lambda app: ComposerData.load(app, loader(app, route, added)),
+            self._on_loaded,
+            on_refused=self._on_load_failed,
         )
 
     def _on_load_failed(self, error: UserError) -> None:
@@ -205,7 +211,7 @@ class MailComposerPage(BaseComposerPage):
         else:
             text = replace(text, attached_files=before.attached_files)
         self.correspondence = text = self.editing.apply_edits(text, loaded.changed)
-        self.recipients.set_recipients(loaded.readers, get_preselected_party_ids(self.route))
+        self.recipients.set_recipients(loaded.readers, self.route.preselected_ids if self.route else ())
         self.senders.set_association(loaded.association, loaded.accounts_without_password)
         self.show_senders()
         self.choices.show_enclosures(
@@ -249,15 +255,15 @@ class MailComposerPage(BaseComposerPage):
             return
         files = [path for name, path in self.choices.files.items() if ticks.get(name)]
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
-        if can_add_recipients(self.route):
+        if isinstance(self.route, WriteToMembersRoute):
             names = [recipient.addressee.name for recipient in self.recipients.selected()]
             audience = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
             draft |= {
-                "members": composer_drafts.list_route_record_ids(self.route),
+                "members": sorted(self.route.party_ids),
                 "added": list(self.added),
                 "kind": text.kind,
                 "title": f"{text.mailing_title} · {audience}",
-                "draft": getattr(self.route, "draft", ""),
+                "draft": self.route.draft,
                 "people": {str(party_id): name for party_id, name in self.added.items() if name},
             }
         composer_drafts.save_letter_draft(self.context.drafts, self.draft_name(), draft)
@@ -265,7 +271,7 @@ class MailComposerPage(BaseComposerPage):
     def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
         """Archive the draft, return to the previous page, and return a callback that reopens the draft."""
         self.keep_draft()
-        drafts, name, loader = self.context.drafts, self.draft_name(), self.loader
+        drafts, name, loader = self.context.drafts, self.draft_name(), self._loader
         draft = drafts.get(name) or {}
         composer_drafts.archive_sent_draft(drafts, name, mailing_id)
         route, self.route = self.route, None

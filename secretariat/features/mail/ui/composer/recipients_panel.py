@@ -8,7 +8,6 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _
-from secretariat.features.dues.ui.shared.member_search_field import PayerEdit
 from secretariat.features.mail.ui.composer.excluded_recipients import ExcludedRecipientsPanel, format_exclusion_reason
 from secretariat.features.mail.ui.composer.recipient_selection import (
     IMMEDIATE_REMEDIES,
@@ -18,6 +17,7 @@ from secretariat.features.mail.ui.composer.recipient_selection import (
     RecipientSelection,
 )
 from secretariat.features.mail.ui.composer.recipients_table import RecipientsTable, build_recipient_columns
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,

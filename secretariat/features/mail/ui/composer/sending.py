@@ -14,6 +14,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
 from secretariat.features.mail.rules import SEND_DELAY_S
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.footer_text import format_queued_notice
@@ -46,7 +47,7 @@ class ComposerSendActions(QObject):
             return
         app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
         self._start_job(
-            lambda _p: app.send_test_email(text, reader.addressee, enclosures=keys, sender=sender), self._on_test_sent
+            lambda _p: send_test_email(app, text, reader.addressee, enclosures=keys, sender=sender), self._on_test_sent
         )
 
     def _on_test_sent(self, address: str) -> None:
@@ -100,7 +101,8 @@ class ComposerSendActions(QObject):
         )
 
         def work(progress: Progress) -> tuple[list[Path], int, bytes]:
-            mailing_id = app.queue_mailing(
+            mailing_id = queue_mailing(
+                app,
                 text,
                 channels_by_party,
                 enclosures=keys,
@@ -109,7 +111,7 @@ class ComposerSendActions(QObject):
                 held_s=SEND_DELAY_S,
                 progress=progress,
             )
-            drafts = app.write_drafts(mailing_id, folder, progress) if folder is not None else []
+            drafts = app.draft_files.write(mailing_id, folder, progress) if folder is not None else []
             return drafts, mailing_id, pages.read_bytes() if pages is not None else b""
 
         def on_done(result: tuple[list[Path], int, bytes]) -> None:
@@ -158,13 +160,11 @@ class ComposerSendActions(QObject):
                 seconds=SEND_DELAY_S,
                 text_at=text_at,
                 written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
-                on_action=lambda: self._withdraw(mailing_id, drafts, reopen, preview),
+                on_action=lambda: self._withdraw(mailing_id, reopen, preview),
             )
         )
 
-    def _withdraw(
-        self, mailing_id: int, drafts: list[Path], reopen: Callable[[], object], preview: PrintPreview | None
-    ) -> None:
+    def _withdraw(self, mailing_id: int, reopen: Callable[[], object], preview: PrintPreview | None) -> None:
         """Withdraw the mailing and reopen its draft."""
         app, context = self._context.opened, self._context
         if preview is not None and isValid(preview):
@@ -174,4 +174,9 @@ class ComposerSendActions(QObject):
             context.notify(_("Nothing has left: all of it is held back here."))
             reopen()
 
-        act(context, lambda _progress: app.withdraw_mailing(mailing_id, drafts), on_done=on_withdrawn, owner=self._page)
+        act(
+            context,
+            lambda _progress: app.draft_files.withdraw_mailing(mailing_id),
+            on_done=on_withdrawn,
+            owner=self._page,
+        )

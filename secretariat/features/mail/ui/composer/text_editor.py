@@ -17,7 +17,6 @@ from secretariat.features.mail.ui.template_editor.edit_conflict import TemplateC
 from secretariat.features.mail.ui.template_editor.editor_widget import LetterTemplateEditor
 from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
-from secretariat.features.meetings.text.letter_templates import PROXY
 from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import (
@@ -149,8 +148,7 @@ class ComposerTextEditor(QFrame):
         self.show_error("")
         self.conflict_strip.clear_conflict()
         self.channel_warning.hide()
-        # a proxy form is enclosed in another letter and has no subject
-        self._head.setVisible(kind is not PROXY)
+        self._head.setVisible(kind.has_subject)
         self.fields.set_template_type(kind)
         self.fields.set_hints(
             {

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from datetime import date, datetime, timedelta
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.features.events.letter_templates import THANKS
+from secretariat.core.registry import get_features
+from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import (
     IN_PROGRESS_STATES,
@@ -19,7 +20,6 @@ from secretariat.features.mail.rules import (
 )
 from secretariat.features.mail.text import format_return_reason
 from secretariat.features.members.rules import Channel
-from secretariat.features.press.text import RELEASE
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 ToLocalTime = Callable[[datetime], datetime]
@@ -76,30 +76,17 @@ def has_unsent_messages(row: MailingRow) -> bool:
     return row.count((*OUTGOING_STATES, MessageState.DRAFTED)) > 0
 
 
-def format_category(row: MailingRow) -> str:
-    """Return the name of the feature that a mailing belongs to, such as « Meetings » or « Dues »."""
-    match row.about_table:
-        case "meeting":
-            return _("Meetings")
-        case "campaign":
-            return _("Dues")
-        case "event":
-            return _("Events")
-        case "project":
-            return _("Labelled projects")
-    return _("Mail")
+def find_topic(row: MailingRow, features: Collection[str]) -> MailingTopic | None:
+    """Return what a mailing is about, or None if none of these features describes it."""
+    return next((topic for topic in MAILING_TOPICS.enabled(features) if topic.table == row.about_table), None)
 
 
 def format_recipients(row: MailingRow) -> str:
     """Summarise the recipients of a mailing, e.g. « À 179 adhérents » or « À Dédale Ingénierie »."""
     if row.reader_count == 1:
         return _("To {name}", name=row.reader)
-    if row.kind == THANKS.name:
-        return ngettext("To {count} who came", "To the {count} who came", row.reader_count)
-    if row.about_table == "event":
-        return ngettext("To {count} guest", "To {count} guests", row.reader_count)
-    if row.about_table and row.kind != RELEASE.name:
-        return ngettext("To {count} member", "To {count} members", row.reader_count)
+    if (topic := find_topic(row, get_features())) is not None:
+        return topic.format_recipients(row)
     return ngettext("To {count} reader", "To {count} readers", row.reader_count)
 
 

@@ -15,6 +15,7 @@ from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp
 from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -56,7 +57,7 @@ class SentMessageDialog(ModalDialog):
         self.resend_button.setToolTip(_("The very same e-mail, to the address of today"))
         is_sent = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.resend_button.setVisible(
-            is_sent and bool(context.mail_sender.senders()) and not context.opened.store.is_read_only
+            is_sent and bool(context.shared(BackgroundMailSender).senders()) and not context.opened.store.is_read_only
         )
         self.withdraw_button = self.add_button(
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)

@@ -10,6 +10,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.mail.text.template_parser import (
     TemplateBranch,
     TemplateConditionalNode,
@@ -19,7 +20,6 @@ from secretariat.features.mail.text.template_parser import (
 )
 from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.template_editor.popup_base import EditorPopup
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, label, row
 
 _FOCUS_STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}

@@ -10,6 +10,7 @@ from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.mail.text.template_parser import (
     Paragraph,
     TemplateBranch,
@@ -19,7 +20,6 @@ from secretariat.features.mail.text.template_parser import (
     unparse_template,
 )
 from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import column, label, row
 from secretariat.ui.widgets.layout_containers import Panel

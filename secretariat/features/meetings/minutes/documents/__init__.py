@@ -8,6 +8,7 @@ from datetime import date
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_long_date
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
@@ -23,7 +24,7 @@ from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text
 from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks, format_short_result
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.text import OF_MEETING, capitalise_first
+from secretariat.features.meetings.text import OF_MEETING
 from secretariat.features.members.rules import Gender
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 from secretariat.pdf.signature_blocks import DocumentSignatory

@@ -8,6 +8,7 @@ from datetime import datetime
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, NOTHING, format_list, format_time, format_time_range
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_attendance_document
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
@@ -25,7 +26,7 @@ from secretariat.features.meetings.minutes.rules.name_formatting import prefix_w
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.text import capitalise_first, format_vote_count, join_clauses
+from secretariat.features.meetings.text import format_vote_count, join_clauses
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 
 _ABSENCE_HEADINGS = {AttendanceStatus.EXCUSED: N_("Excused members"), AttendanceStatus.ABSENT: N_("Absent members")}

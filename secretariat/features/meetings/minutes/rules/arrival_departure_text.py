@@ -6,9 +6,10 @@ from collections.abc import Iterable, Sequence
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_time
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind
 from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, prefix_with_of
-from secretariat.features.meetings.text import capitalise_first, join_clauses
+from secretariat.features.meetings.text import join_clauses
 
 
 def format_movement_sentences(movements: Iterable[MovementFact]) -> tuple[str, ...]:

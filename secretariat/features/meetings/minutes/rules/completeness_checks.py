@@ -10,7 +10,7 @@ from datetime import date, timedelta
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_time
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
@@ -32,7 +32,6 @@ from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text
 )
 from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks
 from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentences
 from secretariat.features.meetings.minutes.rules.meeting_facts import CandidateFact, ElectionFact, RoundFact
 from secretariat.features.meetings.minutes.rules.name_formatting import (
@@ -15,7 +16,6 @@ from secretariat.features.meetings.minutes.rules.name_formatting import (
     join_formatted_names,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_number, spell_ordinal
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.voting.text import (
     RoundSummary,
     format_round_majority,

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_ordinal
-from secretariat.features.meetings.text import capitalise_first, format_vote_count, join_clauses
+from secretariat.features.meetings.text import format_vote_count, join_clauses
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.minutes.rules import multi_option_vote_text
 from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentences
@@ -26,7 +27,7 @@ from secretariat.features.meetings.minutes.rules.quorum_text import (
     format_quorum_rule_sentence,
     format_quorum_update,
 )
-from secretariat.features.meetings.text import capitalise_first, format_vote_count, join_clauses
+from secretariat.features.meetings.text import format_vote_count, join_clauses
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.text.multi_option_vote_results import format_short_outcome

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.proxies.rows import ProxyRow
 from secretariat.features.meetings.proxies.rules import PROXY_STATUS_LABELS, ProxyStatus
-from secretariat.features.meetings.text import capitalise_first, format_vote_count
+from secretariat.features.meetings.text import format_vote_count
 from secretariat.ui.widgets.table_column import TableColumn
 
 COUNTING_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED})

@@ -7,6 +7,7 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.features.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
@@ -23,7 +24,6 @@ from secretariat.features.meetings.minutes.rules.resolution_text import (
     build_resolution_text_blocks,
     format_voting_rule_sentence,
 )
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.ui.minutes.markdown import (
     MarkdownLine,
     MarkdownRun,

@@ -7,11 +7,11 @@ from PySide6.QtGui import QFontMetrics
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
 from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
 from secretariat.ui import theme

@@ -7,11 +7,11 @@ from functools import partial
 from typing import Any
 
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.commands import CorrectEarlierRound, CorrectRollCall, CorrectVote
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.minutes.rules.multi_option_vote_text import format_stage_title
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.vote_dialogs import (

@@ -15,12 +15,12 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.routes import StatuteSettingsRoute, StatutesRoute
+from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules.statutes_in_force import format_article
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.text import format_answer
-from secretariat.features.meetings.text import capitalise_first
 from secretariat.features.meetings.ui.statutes import attach_and_print_actions
 from secretariat.features.meetings.ui.statutes.amend_or_correct_footer import RuleChangeFooter, suggest_effective_date
 from secretariat.features.meetings.ui.statutes.question_card import SILENCE_KEY, QuestionCard

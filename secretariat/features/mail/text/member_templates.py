@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from functools import cache
 
 from secretariat.core.i18n import N_
+from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
-from secretariat.features.privacy.rules import ACCESS_ANSWER_KIND
 
 _FIELDS = add_common_fields(
     {

@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.text_normalization import name_key, parse_search_terms, search_key
-from secretariat.features.dues.rows import PayerRow
+from secretariat.features.members.rows import PayerRow
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.autocomplete import make_completer

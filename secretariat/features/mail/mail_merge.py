@@ -5,32 +5,23 @@ from __future__ import annotations
 import io
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
-from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.service.campaigns import check_no_concurrent_reminders, on_calls_sent
 from secretariat.features.mail.accounts import send_test
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules import SEND_DELAY_S, MessageState
+from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
+from secretariat.features.mail.rules import SEND_DELAY_S
 from secretariat.features.mail.sender import build_outbox_mail
-from secretariat.features.meetings.minute_book.approval_sync import check_mailed_minutes_current
-from secretariat.features.meetings.service.convocations import check_convocation_mailing, on_convocations_sent
 from secretariat.features.members.rules import Channel
-from secretariat.features.newsletter.service import on_newsletter_queued
-from secretariat.features.privacy.mark_requests_answered import mark_access_requests_answered
-from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id, write_mail
+from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from secretariat.pdf.merge_and_sanitize import is_pdf
@@ -190,24 +181,6 @@ def queue_mailing(
         return app.outbox.enqueue(command)
 
 
-def on_mailing_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
-    """Let the feature that composed a mailing check that it is still current.
-
-    Raises ``UserError`` if it is not.
-    """
-    check_convocation_mailing(unit, mailing, stamp)
-    check_mailed_minutes_current(unit, mailing, stamp)
-    check_no_concurrent_reminders(unit, mailing, stamp)
-    on_newsletter_queued(unit, mailing, stamp)
-
-
-def on_mailing_sent(unit: WriteUnit, mailing: Mailing) -> None:
-    """Notify the features that track a mailing that its last message was sent."""
-    on_convocations_sent(unit, mailing)
-    on_calls_sent(unit, mailing)
-    mark_access_requests_answered(unit, mailing)
-
-
 def send_test_email(
     app: Application, text: Correspondence, recipient: Addressee, *, enclosures: Collection[str], sender: str
 ) -> str:
@@ -223,63 +196,3 @@ def send_test_email(
     with account.create_smtp_connection() as connection:
         send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
     return account.address
-
-
-def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Progress | None = None) -> list[Path]:
-    """Write one ``.eml`` file per draft e-mail of a mailing, sorted by name, and return the paths.
-
-    Uses a subfolder if ``folder`` already contains drafts. On failure or cancellation, deletes the files and withdraws
-    the mailing.
-    """
-    progress, files = progress or Progress(), list[Path]()
-    app.drafts[mailing_id] = files
-    drafts = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
-    try:
-        if drafts and any(folder.glob("*.eml")):
-            folder = find_unused_path(folder / safe_file_name(drafts[0].title))
-        ensure_folder(folder)
-        for first, *others in _group_identical_drafts(app, drafts):
-            file = find_unused_path(folder / f"{safe_file_name(first.name)}.eml")
-            content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
-            write_mail(file, build_outbox_mail(ClaimedEmail(number="", kind="", content=content)))
-            files.append(file)
-            progress.update(len(files), len(drafts))
-    except (SecretariatError, OperationCancelledError):
-        withdraw_mailing(app, mailing_id, files)
-        raise
-    # the user may have deleted a file whose name is now reused
-    for earlier in app.drafts.keys() - {mailing_id}:
-        app.drafts[earlier] = list(set(app.drafts[earlier]) - set(files))
-    return files
-
-
-def _group_identical_drafts(app: Application, drafts: Sequence[MessageRow]) -> Iterator[list[OutgoingMessage]]:
-    """Yield groups of messages with the same address, subject and text."""
-    by_address = defaultdict(list)
-    for row in drafts:
-        by_address[row.address.casefold()].append(row.id)
-    for ids in by_address.values():
-        by_text = defaultdict(list)
-        for message in map(app.outbox.message_content, ids):
-            by_text[message.subject, message.text].append(message)
-        yield from by_text.values()
-
-
-def withdraw_mailing(app: Application, mailing_id: int, drafts: Collection[Path]) -> None:
-    """Withdraw a mailing and delete its draft files. Raises ``UserError`` if it was already sent."""
-    app.outbox.withdraw(mailing_id)
-    app.drafts.pop(mailing_id, None)
-    _delete_files(drafts)
-
-
-def remove_undone_drafts(app: Application) -> None:
-    """Delete the draft files of undone mailings, so that they cannot be sent."""
-    for mailing_id in tuple(app.drafts):
-        if all(row.state is MessageState.WITHDRAWN for row in app.outbox.messages(mailing_id)):
-            _delete_files(app.drafts.pop(mailing_id))
-
-
-def _delete_files(drafts: Collection[Path]) -> None:
-    for file in drafts:
-        with suppress(OSError):  # the mail program has it open
-            file.unlink()

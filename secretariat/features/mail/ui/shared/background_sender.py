@@ -40,8 +40,8 @@ class BackgroundMailSender(QObject):
     changed = Signal()
     pace_s = 1.0  # seconds per e-mail
 
-    def __init__(self, context: UiContext, parent: QObject) -> None:
-        super().__init__(parent)
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context.runner)
         self._context = context
         self._runner = JobRunner(self)
         self.bounce_watcher = BounceWatcher(context, self._runner)

@@ -1,0 +1,78 @@
+"""Declare the letters about dues: their samples, and the checks made when they are queued and sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import MemberDuesRoute, Route
+from secretariat.features.dues.queries.letter_recipients_and_staleness import (
+    has_cancelled_invoice,
+    has_debt_changed,
+    has_new_headcounts,
+    has_reversed_payment,
+)
+from secretariat.features.dues.service.campaigns import check_no_concurrent_reminders, on_calls_sent
+from secretariat.features.dues.text.letter_template_types import (
+    CERTIFICATE,
+    DUES_CALL,
+    DUES_CORRECTION,
+    DUES_CREDIT_NOTE,
+    DUES_INVOICE,
+    DUES_REMINDER,
+    FORMAL_NOTICE,
+    HEADCOUNT_REQUEST,
+    RECEIPT,
+)
+from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MailingKind, StaleChecks
+from secretariat.features.mail.rules import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    letters = app.dues_letters
+    years = [campaign.year for campaign in app.dues.campaign_detail().campaigns][:2]
+    if template in (DUES_CALL, CERTIFICATE):
+        yield from map(letters.prepare_calls if template is DUES_CALL else letters.prepare_certificates, years)
+    elif template in (DUES_REMINDER, FORMAL_NOTICE):
+        yield letters.prepare_reminders() if template is DUES_REMINDER else letters.prepare_formal_notices()
+    elif template is RECEIPT:
+        yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
+    elif years:
+        yield letters.prepare_corrections() if template is DUES_CORRECTION else letters.prepare_headcount_requests()
+
+
+def _iter_invoice_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    latest = {bool(row.cancels): row.id for row in app.dues.invoices().rows}
+    yield from (app.dues_letters.prepare_invoices([invoice_id]) for invoice_id in latest.values())
+
+
+def _find_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
+    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES else None
+
+
+_declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=_find_field_route)
+_DEBT_CHECKS: StaleChecks = {has_debt_changed: StaleReason.OWED}
+_PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
+_INVOICE_CHECKS: StaleChecks = {has_cancelled_invoice: StaleReason.OWED}
+KINDS = (
+    _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
+    _declare(template=HEADCOUNT_REQUEST, stale_checks={has_new_headcounts: StaleReason.ANSWERED}),
+    _declare(template=DUES_CORRECTION, stale_checks=_DEBT_CHECKS),
+    _declare(template=DUES_REMINDER, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
+    _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
+    _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),
+    _declare(template=CERTIFICATE, stale_checks=_PAYMENT_CHECKS),
+    _declare(
+        template=DUES_INVOICE, stale_checks={**_INVOICE_CHECKS, **_DEBT_CHECKS}, iter_samples=_iter_invoice_samples
+    ),
+    _declare(template=DUES_CREDIT_NOTE, iter_samples=_iter_invoice_samples),
+    MailingKind(name=COPY_MAILING_KIND, stale_checks=_INVOICE_CHECKS),
+)

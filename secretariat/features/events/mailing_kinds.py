@@ -1,0 +1,42 @@
+"""Declare the letters about events: their samples, and the checks made before they are sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import EventRoute, Route
+from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, THANKS
+from secretariat.features.events.service.event_mailings import is_event_message_stale, is_registration_cancelled
+from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import StaleChecks
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    nearest = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
+    yield from (app.event_letters.prepare_mailing(row.id, template.name) for row in nearest[:MAX_SAMPLE_RECORDS])
+
+
+def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:
+    is_guest = party_id < 0
+    return EventRoute(text.about_id or 0) if field.origin is MergeFieldOrigin.EVENT or is_guest else None
+
+
+_declare = partial(LetterTemplate, group=N_("Events"), iter_samples=_iter_samples, find_field_route=_find_field_route)
+_EVENT_CHECKS: StaleChecks = {is_event_message_stale: StaleReason.EVENT}
+_REGISTRATION_CHECKS: StaleChecks = {**_EVENT_CHECKS, is_registration_cancelled: StaleReason.PLACE}
+KINDS = (
+    _declare(template=INVITATION, stale_checks=_EVENT_CHECKS),
+    _declare(template=REGISTRATION, stale_checks=_REGISTRATION_CHECKS),
+    _declare(template=REMINDER, stale_checks=_REGISTRATION_CHECKS),
+    _declare(template=CHANGE, stale_checks=_EVENT_CHECKS),
+    _declare(template=THANKS),
+)

@@ -1,0 +1,93 @@
+"""Declare the hooks through which features describe their mailings to the outbox."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from functools import cache
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import ngettext
+from secretariat.core.registry import Hook
+
+if TYPE_CHECKING:
+    from secretariat.core.routes import Route
+    from secretariat.db.store import Store
+    from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.features.mail.models import Mailing
+    from secretariat.features.mail.queries import PendingMessage
+    from secretariat.features.mail.rows import MailingRow
+    from secretariat.features.mail.rules import StaleReason
+
+StaleChecks = Mapping[Callable[["PendingMessage"], bool], "StaleReason"]
+
+
+@dataclass(kw_only=True)
+class MailingKind:
+    """Tell the outbox how to treat the mailings whose ``kind`` is ``name``.
+
+    Attributes:
+        stale_checks: Tests run just before each message is sent; the first true one withdraws it with its reason.
+        on_queued: Receives the stamp of the correspondence, and raises ``UserError`` if its record has changed since.
+        on_sent: Runs in the transaction that sends the last message.
+        can_unsubscribe: Whether the e-mails carry an unsubscribe header.
+    """
+
+    name: str
+    stale_checks: StaleChecks = field(default_factory=dict)
+    on_queued: Callable[[WriteUnit, Mailing, str], None] = lambda _unit, _mailing, _stamp: None
+    on_sent: Callable[[WriteUnit, Mailing], None] = lambda _unit, _mailing: None
+    can_unsubscribe: bool = False
+
+
+MAILING_KINDS: Hook[Callable[[], Iterable[MailingKind]]] = Hook()
+"""Import and return the feature's kinds of mailing. Those declared as ``LetterTemplate`` are listed in « Modèles »."""
+
+
+@cache
+def find_mailing_kinds(name: str) -> tuple[MailingKind, ...]:
+    """Return the declarations with this name. Features that are off count, since their mail may still be queued."""
+    return tuple(kind for load_kinds in MAILING_KINDS.all() for kind in load_kinds() if kind.name == name)
+
+
+def _format_member_count(mailing: MailingRow) -> str:
+    return ngettext("To {count} member", "To {count} members", mailing.reader_count)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailingTopic:
+    """Describe how « Envois » shows the mailings about the records of a table.
+
+    Attributes:
+        label: Untranslated category; empty for the general one.
+        format_recipients: Summarises two recipients or more.
+        link_label: Untranslated menu entry that opens the route given by ``find_route``.
+    """
+
+    table: str
+    label: str = ""
+    format_recipients: Callable[[MailingRow], str] = _format_member_count
+    link_label: str = ""
+    find_route: Callable[[MailingRow], Route | None] = lambda _mailing: None
+
+
+MAILING_TOPICS: Hook[MailingTopic] = Hook()
+"""Mailings without a topic are shown in general terms."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnsubscribeHandler:
+    """Recognise and honour the replies that ask for no more mail.
+
+    Attributes:
+        matches_subject: Tells whether an e-mail is worth fetching from the mailbox.
+        process: Receives a raw e-mail and whether the program found it by itself. Returns a translated notice, or an
+            empty string if the e-mail asks nothing. Raises ``UserError`` if the sender is unknown.
+    """
+
+    matches_subject: Callable[[str], bool]
+    process: Callable[[Store, bytes, bool], str]
+
+
+UNSUBSCRIBE_HANDLERS: Hook[UnsubscribeHandler] = Hook()
+"""They also run for features that are off, since a reader may answer an old e-mail."""

@@ -1,0 +1,155 @@
+"""Find the letter templates that features declare, check edited texts, and build samples to preview them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.core.registry import get_features
+from secretariat.core.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
+from secretariat.features.association.queries import load_stationery
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS, MAX_SAMPLE_RECIPIENTS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
+from secretariat.features.mail.rows import Addressee, build_addressee
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.stale_mail import have_memberships_ended
+from secretariat.features.mail.text.member_templates import (
+    CERTIFICATE,
+    COPYABLE_TEMPLATES,
+    CUSTOM_TEMPLATE_PREFIX,
+    LETTER,
+    NEW_TEMPLATE,
+    WELCOME,
+    get_custom_template,
+)
+from secretariat.features.mail.text.template_engine import TemplateType, check_template, find_custom_merge_fields
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_FICTIONAL_MEMBER = MemberAddressee(
+    party_id=1,
+    number="0042",
+    name="Caillou & Fils",
+    sort_key="",
+    is_organisation=True,
+    civility="Madame",
+    first_name="Claire",
+    last_name="Caillou",
+    function="",
+    representative="Claire Caillou",
+    channel=Channel.PAPER,
+    email="",
+    address=PostalAddress(street="1 place du Marché", postcode="79200", city="Prévert"),
+    address_lines=("Caillou & Fils", "Mme Claire CAILLOU", "1 PLACE DU MARCHE", "79200 PREVERT"),
+    address_problem=None,
+)
+
+
+def _iter_member_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    party_ids = app.members.active_ids()[:MAX_SAMPLE_RECIPIENTS]
+    yield load_correspondence(app, WriteToMembersRoute(party_ids, template.name), {})
+
+
+declare_member_letter = partial(
+    LetterTemplate, group=N_("Members"), iter_samples=_iter_member_samples, has_custom_fields=True
+)
+"""Declare a template that can be sent to any member."""
+
+MEMBER_LETTERS = (
+    declare_member_letter(template=LETTER),
+    declare_member_letter(template=WELCOME, stale_checks={have_memberships_ended: StaleReason.LEFT}),
+    declare_member_letter(template=CERTIFICATE, stale_checks={have_memberships_ended: StaleReason.LEFT}),
+)
+
+
+def list_letter_templates(features: Collection[str]) -> list[LetterTemplate]:
+    """List the built-in templates of the features with these names, in display order."""
+    kinds = (kind for load_kinds in MAILING_KINDS.enabled(features) for kind in load_kinds())
+    return [kind for kind in kinds if isinstance(kind, LetterTemplate)]
+
+
+def get_letter_template(name: str) -> LetterTemplate:
+    """Return the built-in or custom template with this name."""
+    built_in = next((kind for kind in list_letter_templates(get_features()) if kind.name == name), None)
+    return built_in or declare_member_letter(template=get_custom_template(name))
+
+
+def build_example_fields(template: TemplateType, text: str = "") -> Mapping[str, Any]:
+    """Return example merge values, by default each field's label.
+
+    Fields used only as conditions are false, so the template shows its default case. Letters to members also get the
+    custom fields used in ``text``.
+    """
+    kind = get_letter_template(template.name)
+    if kind.build_example_values is not None:
+        return kind.build_example_values()
+    fields = {**template.fields, **(find_custom_merge_fields(text) if kind.has_custom_fields else {})}
+    return {name: _(field.label) if field.label else False for name, field in fields.items()}
+
+
+def check_template_content(template: TemplateType, subject: str, body: str) -> None:
+    """Raise ``UserError`` if a text lacks content required for its type."""
+    if get_letter_template(template.name).is_checked:
+        check_template(template, body, build_example_fields(template, f"{subject} {body}"), subject)
+
+
+def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence:
+    """Load the text and recipients of a route, with the members ``added`` by hand as {party id: contact name}."""
+    if isinstance(route, EditTemplateRoute):
+        return build_template_sample(app, route.name, is_copy=route.is_copy)
+    for load_letters in COMPOSER_LETTERS.all():
+        if (letters := load_letters(app, route, added)) is not None:
+            return letters
+    raise LookupError(route)
+
+
+def build_template_sample(app: Application, name: str, *, is_copy: bool = False) -> Correspondence:
+    """Build sample letters for the template ``name``, to real recipients if possible, with none marked as excluded.
+
+    With ``is_copy``, the sample is for a new custom template that starts from that template's text.
+    """
+    kind = get_letter_template(name)
+    if is_copy:
+        is_copyable = name.startswith(CUSTOM_TEMPLATE_PREFIX) or kind.template in COPYABLE_TEMPLATES
+        sample = build_template_sample(app, name if is_copyable else LETTER.name)
+        return replace(sample, template=NEW_TEMPLATE, title=_(NEW_TEMPLATE.label), subject="", called="", kinds=())
+    for sample in kind.iter_samples(app, kind.template):
+        recipients = [
+            replace(recipient, exclusion_reason=None) for recipient in sample.addressees if recipient.may_be_included
+        ]
+        if sample.kind == name and recipients:
+            return replace(sample, addressees=tuple(recipients[:MAX_SAMPLE_RECIPIENTS]), obstacle="")
+    sample = (kind.build_fictional_sample or _build_fictional_sample)(app, kind.template)
+    return replace(sample, remark=_("An invented example: nobody can get this letter yet"))
+
+
+@dataclass(frozen=True, kw_only=True)
+class _FictionalLetters(LetterCorrespondence):
+    """Show the label of each merge field that only a real letter could fill."""
+
+    def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        filled_values = {name: value for name, value in super().build_merge_values(addressee).items() if value != ""}
+        return {**build_example_fields(self.template, f"{self.subject} {self.body}"), **filled_values}
+
+
+def _build_fictional_sample(app: Application, template: TemplateType) -> Correspondence:
+    """Build a sample letter to a fictional recipient on the association's letterhead."""
+    with app.store.read() as unit:
+        stationery = load_stationery(unit.session, app.today, app.store.person)
+    return _FictionalLetters(
+        template=template,
+        subject=app.association.subject(template.name),
+        body=app.association.template(template.name),
+        title=_(template.label),
+        stationery=stationery,
+        readers={_FICTIONAL_MEMBER.party_id: _FICTIONAL_MEMBER},
+        addressees=(build_addressee(_FICTIONAL_MEMBER),),
+    )

@@ -1,0 +1,93 @@
+"""Declare the letters about meetings: their samples, and the checks made when they are queued and sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import N_
+from secretariat.core.routes import MeetingRoute, Route
+from secretariat.features.association.queries import load_stationery
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
+from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
+from secretariat.features.meetings.minute_book.approval_sync import check_mailed_minutes_current
+from secretariat.features.meetings.rules import LOCKED_MINUTES
+from secretariat.features.meetings.service.convocations import (
+    check_convocation_mailing,
+    is_convocation_stale,
+    on_convocations_sent,
+)
+from secretariat.features.meetings.text.letter_templates import CANCELLATION, CONVOCATION, MINUTES, PROXY
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_LAST_PAGE = 99  # beyond the length of any letter
+
+
+def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    if template is MINUTES:
+        signed = [row.id for row in app.meetings.meetings() if row.minutes_state in LOCKED_MINUTES]
+        yield from map(app.minute_book.build_minutes_letters, signed[:MAX_SAMPLE_RECORDS])
+    else:
+        meetings = sorted(app.meetings.meetings(), key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
+        yield from (_select_proxy_form(template, app.meetings.convocation_letters(row.id)) for row in meetings)
+
+
+def _select_proxy_form(template: TemplateType, sample: Correspondence) -> Correspondence:
+    """Return the convocation's proxy form if ``template`` asks for it and there is one, else ``sample``."""
+    if template is not PROXY or not isinstance(sample, ConvocationLetters):
+        return sample
+    meeting = sample.draft.meeting
+    if meeting.kind not in ASSEMBLIES or not meeting.statutes.proxies_allowed:
+        return sample
+    return replace(sample, template=PROXY, subject="", body=sample.draft.templates[PROXY.name], page=_LAST_PAGE)
+
+
+def _build_fictional_convocation(app: Application, template: TemplateType) -> Correspondence:
+    with app.store.read() as unit:
+        stationery = load_stationery(unit.session, app.today, app.store.person)
+    draft = replace(
+        SAMPLE_DRAFT,
+        association=stationery.association,
+        logo=stationery.logo,
+        signatories=stationery.signatories,
+        templates={name: app.association.template(name) for name in (CONVOCATION.name, PROXY.name)},
+    )
+    subject = app.association.subject(template.name)
+    return _select_proxy_form(
+        template, build_convocation_letters(draft, subject, {}, is_erratum=False, now=app.clock.now())
+    )
+
+
+def _find_field_route(field: MergeField, text: Correspondence, _party_id: int) -> Route | None:
+    return MeetingRoute(text.about_id or 0) if field.origin is MergeFieldOrigin.MEETING else None
+
+
+_declare = partial(
+    LetterTemplate,
+    group=N_("Meetings"),
+    iter_samples=_iter_samples,
+    build_example_values=build_sample_convocation_values,
+    find_field_route=_find_field_route,
+)
+KINDS = (
+    _declare(
+        template=CONVOCATION,
+        stale_checks={is_convocation_stale: StaleReason.MEETING},
+        on_queued=check_convocation_mailing,
+        on_sent=on_convocations_sent,
+        build_fictional_sample=_build_fictional_convocation,
+        is_checked=False,
+    ),
+    _declare(template=PROXY, build_fictional_sample=_build_fictional_convocation),
+    _declare(template=CANCELLATION, stale_checks={is_convocation_stale: StaleReason.MEETING}),
+    _declare(template=MINUTES, on_queued=check_mailed_minutes_current),
+)

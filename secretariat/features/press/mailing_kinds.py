@@ -1,0 +1,37 @@
+"""Declare the mailing of a press release: its samples, and the checks made before it is sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from secretariat.core.routes import PressRoute, Route
+from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.press import FEATURE
+from secretariat.features.press.queries import has_release_changed, is_release_unwanted
+from secretariat.features.press.text import RELEASE
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    yield from (app.press_documents.build_letters(release.id) for release in app.press.releases()[:MAX_SAMPLE_RECORDS])
+
+
+def _find_field_route(field: MergeField, _text: Correspondence, _party_id: int) -> Route:
+    return PressRoute("" if field.origin is MergeFieldOrigin.PRESS else "contacts")
+
+
+KINDS = (
+    LetterTemplate(
+        template=RELEASE,
+        group=FEATURE.title,
+        iter_samples=_iter_samples,
+        find_field_route=_find_field_route,
+        stale_checks={has_release_changed: StaleReason.TEXT, is_release_unwanted: StaleReason.RELEASE},
+    ),
+)

@@ -1,0 +1,37 @@
+"""Declare the letters to project leads: their samples, and the check made before they are sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.projects import FEATURE
+from secretariat.features.projects.service.letter_and_pdf_generation import is_project_letter_stale
+from secretariat.features.projects.text.letter_templates import TEMPLATES
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    service = app.projects
+    voted = [
+        (row.id, opinion) for row in service.projects() if (opinion := row.current_opinion) and opinion.is_complete
+    ]
+    yield from (service.build_notifications(opinion.meeting_id) for _id, opinion in voted[:MAX_SAMPLE_RECORDS])
+    yield from (service.build_news_requests(project_id) for project_id, _opinion in voted[:MAX_SAMPLE_RECORDS])
+
+
+KINDS = tuple(
+    LetterTemplate(
+        template=template,
+        group=FEATURE.title,
+        iter_samples=_iter_samples,
+        stale_checks={is_project_letter_stale: StaleReason.PROJECT},
+    )
+    for template in TEMPLATES
+)
