@@ -59,7 +59,6 @@ if TYPE_CHECKING:
     from secretariat.features.press.service.release_documents import PressDocumentsService
     from secretariat.features.privacy.service import PrivacyService
     from secretariat.features.projects.service import ProjectsService
-    from secretariat.features.recurrence.service import RecurrenceService
     from secretariat.features.related_members.service import RelatedMembersService
     from secretariat.features.reports.service import ReportsService
     from secretariat.features.reports.service.member_year_summary import MemberYearsService
@@ -94,7 +93,6 @@ class Application:
     press_documents: PressDocumentsService = lazy_service(
         "features.press.service.release_documents:PressDocumentsService",
     )
-    recurrence: RecurrenceService = lazy_service("features.recurrence.service:RecurrenceService")
 
     def __init__(self, store: Store) -> None:
         self.store = store

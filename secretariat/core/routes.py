@@ -232,10 +232,6 @@ class NewEventRoute(EventsRoute):
     body_id: int | None = None
 
 
-class NextSeasonRoute(EventsRoute):
-    """Plan the repetition of a whole season's events."""
-
-
 class MeetingsRoute(Route):
     """Open the meeting list."""
 
@@ -352,7 +348,7 @@ class StatutesRoute(WindowRoute):
 
 
 class EventSettingsRoute(WindowRoute):
-    """Edit the kinds of event, the first month of a season and the office's closing dates."""
+    """Edit the kinds of event."""
 
 
 class CustomFieldsRoute(WindowRoute):

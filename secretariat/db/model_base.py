@@ -32,14 +32,12 @@ class Record(Base):
     """Base class of journaled rows, with an ``id`` that is never reused and a ``version`` counter.
 
     Use a singular ``__tablename__`` and put indexes and constraints in the tuple ``__extra__``.
-    An untranslated ``__label__`` names the rows that users should check on paper after a repair lost some. Rows of a
-    ``__repeated__`` table are copied together with their event.
+    An untranslated ``__label__`` names the rows that users should check on paper after a repair lost some.
     """
 
     __abstract__ = True
     __label__: ClassVar[str] = ""
     __extra__: ClassVar[tuple[Any, ...]] = ()
-    __repeated__: ClassVar[bool] = False
 
     id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
     version: Mapped[int] = mapped_column(default=1, sort_order=-1)

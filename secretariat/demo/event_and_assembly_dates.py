@@ -10,7 +10,7 @@ from typing import NamedTuple
 from secretariat.demo import sample_names
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.events.rules import EventKind
-from secretariat.features.recurrence.rules import WEEK, NthWeekday
+from secretariat.features.events.rules.repetition import WEEK, NthWeekday
 
 _OPENS, _CLOSES = (1, 5), (12, 21)
 

@@ -61,11 +61,7 @@ class Page(QWidget):
         """Edit the current record (F2)."""
 
     def repeat_record(self) -> None:
-        """Duplicate the current record (Ctrl+D). By default, open the next season's planning."""
-        from secretariat.core.routes import NextSeasonRoute
-
-        if not self.has_own_frame:
-            self.context.go_to(NextSeasonRoute())
+        """Duplicate the current record (Ctrl+D)."""
 
     def note_call(self) -> bool:
         """Focus the field for logging a phone call (Ctrl+J); return False if no record is shown."""

@@ -25,13 +25,12 @@ from secretariat.demo.event_and_assembly_dates import is_year_end_break, schedul
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.rules import IssueState
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.recurrence.rules import NthWeekday
-from secretariat.features.recurrence.rules.date_proposals import propose_season, suggest_season
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.proofreading import extract_pdf_text
@@ -135,9 +134,8 @@ def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Appli
 
 
 def test_its_clubs_come_back_on_the_first_tuesday(any_day: Application) -> None:
-    context, _models = any_day.recurrence.load_context()
-    wishes = propose_season(context, suggest_season(context, any_day.today))
-    assert {wish.pattern.rank for wish in wishes if wish.model.title.startswith("Club")} == {NthWeekday(1, 1)}
+    clubs = [row for row in any_day.events.year_rows(2027) if row.title.startswith("Club")]
+    assert Counter(NthWeekday.from_date(row.starts_on) for row in clubs).most_common(1)[0][0] == NthWeekday(1, 1)
 
 
 def test_a_board_sits_and_events_are_to_come_on_any_day(any_day: Application) -> None:

@@ -17,7 +17,6 @@ from secretariat.core.routes import (
     MeetingStep,
     NewCampaignRoute,
     NewsletterRoute,
-    NextSeasonRoute,
 )
 from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
@@ -58,7 +57,6 @@ from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
-from secretariat.features.recurrence.ui.repeat_event_dialog import RepeatDialog
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
@@ -247,7 +245,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     NewsletterReadersDialog: on_letter(lambda parts: parts._list_without_domains()),
     ErratumDialog: on_meeting(lambda page, detail: ErratumDialog(page.context, page, detail, print).open()),
     FactDialog: a_vote,
-    RepeatDialog: lambda window: window.go_to(NextSeasonRoute()),
     BadgesDialog: on_event(lambda page, detail: open_badges(page, page.context, detail)),
     HalfDaysDialog: on_event(open_half_days),
     ParticipantImportDialog: registration_forms.open_pasted_list,

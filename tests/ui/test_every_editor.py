@@ -102,7 +102,7 @@ from secretariat.features.dues.commands.scales_and_headcounts import (
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands import CreateEvent, DuplicateEvents, RegisterParticipant
 from secretariat.features.events.commands.half_days import SaveHalfDay
 from secretariat.features.events.commands.tickets_and_participant_import import (
     ImportParticipants,
@@ -167,7 +167,6 @@ from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
 from secretariat.features.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
-from secretariat.features.recurrence.commands import RepeatOccasions
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.tasks.commands import AddNote, SaveTask
@@ -857,7 +856,7 @@ ELSEWHERE = {
     secretariat.features.meetings.ui.agenda_convocation_attachment_actions: "steps, nothing typed",
     secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",
     secretariat.features.events.ui.event_settings: (
-        "test_recurrence.py: cards like the categories, but a kind may have no row yet"
+        "test_event_copies_and_kinds.py: cards like the categories, but a kind may have no row yet"
     ),
     secretariat.features.member_directory.ui.note_and_attachment_actions: (
         "one number, refused when the contact is no longer the same"
@@ -920,7 +919,7 @@ BLIND = {
     RecordDebtorNote,
     RecordProxy,
     RegisterParticipant,
-    RepeatOccasions,
+    DuplicateEvents,
     RecordSignatures,
     RecordExternalConvocation,
     (secretariat.features.tasks.ui.shared.note_composer, SaveTask),

@@ -59,7 +59,7 @@ class Association(Record):
     reminder_after_days: Mapped[int] = mapped_column(default=15)
     reminder_every_days: Mapped[int] = mapped_column(default=30)
     reminder_count: Mapped[int] = mapped_column(default=3)
-    season_start_month: Mapped[int] = mapped_column(default=9)
+    season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
     enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list)  # names of optional features
 

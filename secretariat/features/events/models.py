@@ -39,7 +39,7 @@ class CustomEventKind(Record):
 
 
 class OfficeClosure(Record):
-    """Store an inclusive date range during which the office is closed, recurring every year."""
+    """Keep the yearly office closures that earlier versions recorded; nothing reads them now (decision 054)."""
 
     __tablename__ = "office_closing"
 
@@ -117,7 +117,6 @@ class EventOption(Record):
     """Store a tariff, which replaces an event's member and guest prices, or an option, which adds to them."""
 
     __tablename__ = "event_option"
-    __repeated__ = True
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
     name: Mapped[str]
@@ -148,7 +147,6 @@ class HalfDay(Record):
     """Store one session of an event in local time; ``days_after`` is relative, so that it moves with the event."""
 
     __tablename__ = "half_day"
-    __repeated__ = True
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
     days_after: Mapped[int]

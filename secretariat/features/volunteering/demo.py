@@ -15,8 +15,8 @@ from secretariat.features.committees.demo import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent
 from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.members.rules import State
-from secretariat.features.recurrence.rules import NthWeekday
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.service import VolunteeringService
 

@@ -344,7 +344,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler)
             MenuAction("edit_record", _("&Edit the record"), self.edit_record, ("F2",)),
             MenuAction(
                 "repeat_record",
-                _("&Do events again…"),
+                _("&Duplicate…"),
                 self.repeat_record,
                 ("Ctrl+D",),
                 _("copy duplicate repeat series season programme year"),

@@ -11,6 +11,7 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.features.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.features.events.rules.repetition import Frequency, list_series_dates
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,7 +19,8 @@ class EventFields:
     """Hold the editable fields of an event; dates and times are local, prices are per person.
 
     ``capacity`` is None if unlimited. ``kind_id`` names a custom kind and then overrides ``kind``. ``body_id`` is the
-    organising club or committee. Raises ``ValidationError`` by field name.
+    organising club or committee. With a ``frequency``, saving also creates copies up to ``repeat_until``. Raises
+    ``ValidationError`` by field name.
     """
 
     title: str
@@ -40,6 +42,8 @@ class EventFields:
     member_price: Decimal = Decimal(0)
     guest_price: Decimal = Decimal(0)
     description: str = ""
+    frequency: Frequency | None = None
+    repeat_until: date | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -54,6 +58,11 @@ class EventFields:
                 check.add_error(name, N_("A price cannot be negative."))
         check.check_years()
         check.finish()
+        self.list_repeat_dates()
+
+    def list_repeat_dates(self) -> list[date]:
+        """List the dates of the copies to create, which follow ``starts_on``."""
+        return list_series_dates(self.starts_on, self.frequency, self.repeat_until)[1:] if self.frequency else []
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +78,14 @@ class EditEvent(EventFields):
 
     event_id: int
     version: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuplicateEvents:
+    """Copy events, given as (event id, date of the copy). A non-empty ``title`` replaces theirs."""
+
+    copies: tuple[tuple[int, date], ...]
+    title: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

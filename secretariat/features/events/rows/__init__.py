@@ -170,12 +170,13 @@ class EventDetail:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventDefaults:
-    """Hold the defaults for a new event: time zone, currency, territory and today's date."""
+    """Hold the defaults for a new event: time zone, currency, today's date and the association's location."""
 
     time_zone: str
     currency: str
     today: date
     territory: Territory = Territory.METROPOLE
+    postcode: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,6 +8,7 @@ from datetime import date, datetime
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
@@ -18,11 +19,18 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
+from secretariat.features.association.models import Association
 from secretariat.features.events import calendar_export, documents, queries
-from secretariat.features.events.commands import BulkEvent, CreateEvent, EditEvent, EventFields, PostponeEvent
-from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.commands import (
+    BulkEvent,
+    CreateEvent,
+    DuplicateEvents,
+    EditEvent,
+    EventFields,
+    PostponeEvent,
+)
+from secretariat.features.events.models import Event, EventOption, HalfDay, Registration, RegistrationPayment
 from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
-from secretariat.features.events.queries.event_duplication import load_event_child_records
 from secretariat.features.events.queries.half_days import load_half_days_to_sign
 from secretariat.features.events.rows import (
     EventCardHolder,
@@ -104,10 +112,12 @@ class EventsService(EventKindActions, RegistrationActions):
         with self._store.read() as unit:
             zone, code = queries.load_zone_and_currency(unit.session)
             territory = association_queries.load_territory(unit.session)
-        return EventDefaults(time_zone=zone, currency=code, today=self._store.clock.today(zone), territory=territory)
+            postcode = unit.session.scalar(select(Association.postcode)) or ""
+        today = self._store.clock.today(zone)
+        return EventDefaults(time_zone=zone, currency=code, today=today, territory=territory, postcode=postcode)
 
     def create_event(self, command: CreateEvent) -> int:
-        """Create an event, with hours in the association's time zone, and return its id."""
+        """Create an event, with hours in the association's time zone, and its repetitions; return the first id."""
         with self._store.write(N_("Event “{title}” created"), title=command.title.strip()) as unit:
             zone, code = queries.load_zone_and_currency(unit.session)
             event = Event(
@@ -117,7 +127,25 @@ class EventsService(EventKindActions, RegistrationActions):
                 changed_at=unit.now,
             )
             _apply_details(unit, event, command, zone, code)
-            return unit.add(event).id
+            if repeat_count := _repeat_event(unit, unit.add(event), command):
+                unit.label(N_("{count} events created"), count=repeat_count + 1)
+            return event.id
+
+    def duplicate_events(self, command: DuplicateEvents) -> list[int]:
+        """Copy events without their registrations or video link, and return the new ids. Nobody is notified.
+
+        A copy is skipped if an event has the same title, place and start. Raises ``UserError`` if all of them are.
+        """
+        with self._store.write("") as unit:
+            copies = [
+                copy
+                for event_id, day in command.copies
+                if (copy := _copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip()))
+            ]
+            if not copies:
+                raise UserError(N_("The calendar already has these events on these dates. Nothing was created."))
+            _set_journal_label(unit, copies, N_("Event “{title}” created"), N_("{count} events created"))
+            return [copy.id for copy in copies]
 
     def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
         """Update an event and return the people promoted from the waiting list to any added places."""
@@ -128,6 +156,10 @@ class EventsService(EventKindActions, RegistrationActions):
             if event.state is EventState.POSTPONED and event.starts_at != starts_at:
                 event.state = EventState.OPEN  # the event now has a new date
             _bump_sequence(unit, event)
+            if repeat_count := _repeat_event(unit, event, command):
+                unit.label(
+                    N_("Event “{title}” repeated: {count} dates in all"), title=event.title, count=repeat_count + 1
+                )
             return promote_waiting(unit, event)
 
     def postpone(self, command: PostponeEvent) -> None:
@@ -249,6 +281,39 @@ def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, 
         unit.label(plural, count=len(events))
 
 
+def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
+    """Create the rest of an event's series and return the number of copies; those of a draft are drafts."""
+    copies = [copy for day in details.list_repeat_dates() if (copy := _copy_event(unit, event, day))]
+    for copy in copies:
+        copy.link = event.link
+        if event.state is EventState.DRAFT:
+            copy.state = EventState.DRAFT
+    return len(copies)
+
+
+def _copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") -> Event | None:
+    """Copy an event, its options and its half-days to a date, at the same local hours; None if it is already there."""
+    starts, ends = (moment.astimezone(ZoneInfo(source.time_zone)) for moment in (source.starts_at, source.ends_at))
+    copy = Event(**Event.column_values(source))
+    copy.title, copy.link, copy.state, copy.copied_from_id = title or source.title, "", EventState.OPEN, None
+    copy.uid, copy.sequence, copy.changed_at = f"{uuid.uuid4()}@secretariat", 0, unit.now
+    copy.starts_at = local_time_to_utc(day, starts.time(), source.time_zone)
+    copy.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone)
+    namesakes = select(Event.id).filter_by(title=copy.title, starts_at=copy.starts_at, place=copy.place)
+    if unit.session.scalar(namesakes.where(Event.state != EventState.CANCELLED).limit(1)) is not None:
+        return None
+    unit.add(copy)
+    for part in _load_event_parts(unit, source.id):
+        unit.add(type(part)(**part.column_values(part) | {"event_id": copy.id}))
+    return copy
+
+
+def _load_event_parts(unit: WriteUnit, event_id: int) -> list[EventOption | HalfDay]:
+    """Load the rows that are copied and deleted with an event."""
+    options = unit.session.scalars(select(EventOption).filter_by(event_id=event_id).order_by(EventOption.id)).all()
+    return [*options, *unit.session.scalars(select(HalfDay).filter_by(event_id=event_id).order_by(HalfDay.id))]
+
+
 def _delete_event(unit: WriteUnit, event: Event) -> None:
     """Delete an event with its dependent rows; its copies are kept and unlinked."""
     if queries.load_registration_states(unit.session, event.id):
@@ -257,7 +322,7 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
         )
     for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
         copy.copied_from_id = None
-    for part in load_event_child_records(unit.session, event.id):
+    for part in _load_event_parts(unit, event.id):
         unit.delete(part)
     message = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
     unit.delete(event, while_used=EventInUseError(message, title=event.title))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any
@@ -11,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.routes import EventSettingsRoute
@@ -20,13 +23,14 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import CreateEvent, EditEvent
 from secretariat.features.events.rows import EventDefaults, EventDetail, EventRow
 from secretariat.features.events.rows.kinds_and_venues import EventKindRow
-from secretariat.features.events.rules import EventKind, EventMode
+from secretariat.features.events.rules import EventKind, EventMode, repetition
 from secretariat.features.events.rules.kind_keys_and_labels import build_kind_key
+from secretariat.features.events.rules.repetition import Frequency
 from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.calendar_entries import EventCalendarEntry, YearCalendar
 from secretariat.features.events.ui.venue_autofill import VenueAutofill
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_controls import button, column, label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
@@ -35,6 +39,23 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 WIDTH = 640
 _DEFAULT_START, _DEFAULT_DURATION = time(9), timedelta(minutes=90)
+
+
+class DatesSummary(QWidget):
+    """Say how many events are about to be created, and which fall on a public holiday."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.count, self.holidays = label("", wrap=True), label("", tone="warn", wrap=True)
+        self.setLayout(column(self.count, self.holidays, spacing=4))
+
+    def show_dates(self, days: Sequence[date], defaults: EventDefaults) -> None:
+        """Describe the dates, or hide the summary if there are none."""
+        self.setHidden(not days)
+        if days:
+            self.count.setText(repetition.format_date_count(days))
+            self.holidays.setText(repetition.format_holiday_warning(days, defaults.territory, defaults.postcode))
+            self.holidays.setVisible(bool(self.holidays.text()))
 
 
 class EventForm(FormWidget):
@@ -60,6 +81,16 @@ class EventForm(FormWidget):
         self.add("starts", _("Start hour"), TimeEdit(), 2, missing=required_message)
         self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
         self.add("ends", _("End hour"), TimeEdit(), 2, check=self._check_end, missing=required_message)
+        self.frequency, self.series = ComboField(), DatesSummary()
+        self.add("frequency", _("Repeat"), self.frequency, 6)
+        self.add(
+            "repeat_until",
+            _("Repeat until"),
+            DateEdit(DateTense.COMING, today=self._today),
+            6,
+            check=self._check_series,
+        )
+        self.add_widget(self.series)
         self.add_section(_("Where"))
         self.add("place", _("Place"), QLineEdit(), 6, check=self._check_venue_conflict)
         self.add("address", _("Address"), QLineEdit(), 6)
@@ -75,6 +106,31 @@ class EventForm(FormWidget):
         self.add("description", _("Description"), description)
         self.add_widget(self.is_draft)
         self.rooms = VenueAutofill(self)
+        self.show_series()
+        self.changed.connect(self.show_series)
+
+    def show_series(self) -> None:
+        """Name the frequencies after the start date, and show the end and size of the series if there is one."""
+        first, dates = self.value("starts_on"), []
+        names = [(frequency, repetition.format_frequency(frequency, first or self._today())) for frequency in Frequency]
+        self.frequency.set_options([(None, pgettext("repeat", "Never")), *names])
+        frequency = self.frequency.value()
+        self.fields["repeat_until"].setVisible(frequency is not None)
+        if frequency is None:
+            self._set_field_value("repeat_until", None)
+        elif first:
+            with suppress(ValidationError):  # the field shows the error once it is left
+                dates = repetition.list_series_dates(first, frequency, self.value("repeat_until"))
+        self.series.show_dates(dates, self.defaults)
+
+    def _check_series(self, until: date) -> tuple[str, str] | None:
+        first, frequency = self.value("starts_on"), self.frequency.value()
+        try:
+            if first and frequency:
+                repetition.list_series_dates(first, frequency, until)
+        except ValidationError as error:
+            return "error", str(error)
+        return None
 
     def set_choices(self, agenda: YearCalendar, event: EventRow | None) -> None:
         """Fill the kind and club choices, and keep the other events for the venue conflict check.
@@ -217,14 +273,19 @@ class EventEditor(RecordEditor):
         """Open the form of an existing event; a saved draft is restored."""
         self._detail = detail
         event = detail.row
-        hours = {"starts": event.starts_at.time(), "ends": event.ends_at.time()}
+        computed = {
+            "starts": event.starts_at.time(),
+            "ends": event.ends_at.time(),
+            "frequency": None,
+            "repeat_until": None,
+        }
         values = {
-            key: getattr(detail if hasattr(detail, key) else event, key) for key in self._form.fields.keys() - hours
+            key: getattr(detail if hasattr(detail, key) else event, key) for key in self._form.fields.keys() - computed
         }
         # A zero price is shown as an empty field.
         values |= {"member_price": detail.member_price or None, "guest_price": detail.guest_price or None}
         values["kind"] = build_kind_key(event.kind, event.kind_id)
-        self._open(agenda, values | hours, _("Edit the event"), f"event:{event.id}")
+        self._open(agenda, values | computed, _("Edit the event"), f"event:{event.id}")
 
     def _open(self, agenda: YearCalendar, values: dict[str, Any], title: str, draft_name: str) -> None:
         is_new = self._detail is None
@@ -236,6 +297,7 @@ class EventEditor(RecordEditor):
         self.record.setText(_("Create the event") if is_new else _("Record"))
         self.begin(values, title=title, draft_name=draft_name)
         self._form.remember_start()
+        self._form.show_series()
         self._form.rooms.set_venues(agenda.rooms)
         self._form.focus("title")
 

@@ -28,7 +28,7 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 
 class EventActions(QObject):
-    """Run event actions; the notice bar shows the result. ``repeat_requested`` carries entry ids."""
+    """Run event actions; the notice bar shows the result. ``repeat_requested`` carries event ids."""
 
     repeat_requested = Signal(object)
 
@@ -60,7 +60,7 @@ class EventActions(QObject):
             action.triggered.connect(lambda _checked=False: call())
 
         add_action(_("Edit"), "edit", edit)
-        add_action(_("Do again…"), "copy", lambda: self.repeat_requested.emit([f"event:{event.id}"]))
+        add_action(_("Duplicate…"), "copy", lambda: self.repeat_requested.emit([event.id]))
         if event.body_id is not None:
             page = CommitteeRoute(body_id=event.body_id)
             add_action(_("Page of “{name}”", name=event.body), "people", lambda: self._context.go_to(page))
@@ -92,17 +92,15 @@ class EventActions(QObject):
     def add_bulk_actions(
         self, menu: QMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[CommitteeRow]
     ) -> None:
-        """Add the actions for several selected entries to a menu; meetings can only be repeated."""
+        """Add the actions for several selected entries to a menu, ignoring meetings."""
         events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]
 
         def add_action(target_menu: QMenu, text: str, call: Callable[[], None]) -> None:
             target_menu.addAction(text, lambda: act(self._context, lambda _progress: call()))
 
-        menu.addAction(
-            icon("copy"), _("Do again…"), lambda: self.repeat_requested.emit([entry.id for entry in entries])
-        )
         if not ids:
             return
+        menu.addAction(icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit(ids))
         add_action(menu, _("Open registrations"), partial(events.open_events, ids))
         if groups:
             choice = PlainMenu(_("Club or commission"), menu)

@@ -46,7 +46,6 @@ class EventViewSwitcher(QStackedWidget):
     """
 
     create_requested = Signal()
-    repeat_requested = Signal()
     all_requested = Signal()
     search_left = Signal()
     near_chosen = Signal(str)
@@ -100,8 +99,7 @@ class EventViewSwitcher(QStackedWidget):
             self._empty.set_texts(_("No event yet"), _("Create the first one: it appears in the month and here."))
         create = button(_("New event"), icon="plus", on=self.create_requested.emit)
         remove = button(_("Remove the filter"), icon="x", on=self.all_requested.emit)
-        repeat = [button(_("Do again…"), icon="copy", on=self.repeat_requested.emit)] if has_any and not family else []
-        self._empty.set_actions([remove, create] if family else [create, *repeat])
+        self._empty.set_actions([remove, create] if family else [create])
 
     def set_compact_columns(self, is_narrow: bool) -> None:
         """Hide the list's optional columns while the wide form is open, or restore them."""

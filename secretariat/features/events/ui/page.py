@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
@@ -14,7 +13,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
-from secretariat.core.routes import EventRoute, MeetingRoute, NewEventRoute, NextSeasonRoute, Route
+from secretariat.core.routes import EventRoute, MeetingRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.calendar_entries import (
@@ -35,10 +34,6 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-
-if TYPE_CHECKING:
-    from secretariat.features.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
-
 
 _CALENDAR, _LIST = "events", "event_list"  # the keys of the sub-tabs
 
@@ -74,7 +69,6 @@ class EventsPage(EventsPageBase, ScanHandler):
         self.month.create_requested.connect(self._create_on)
         self.month.menu_requested.connect(self._open_menu)
         self.views.create_requested.connect(self.new_record)
-        self.views.repeat_requested.connect(lambda: self._repeat(()))
         self.views.all_requested.connect(self._show_all)
         self.views.search_left.connect(self.on_escape)
         self.views.near_chosen.connect(self.bar.search.setText)
@@ -122,19 +116,17 @@ class EventsPage(EventsPageBase, ScanHandler):
             self._show_right(self.editor)
 
     def repeat_record(self) -> None:
-        """Open the repeat dialog for the selected rows, else the displayed event, else the season."""
+        """Open the dialog that duplicates the selected rows, or else the displayed event."""
         self.live.call_when_loaded(lambda: self._repeat(self._get_selected_ids()))
 
     def go_to(self, route: Route) -> None:
-        """Show an event, start a new one or repeat events for next season, as the route asks."""
+        """Show an event or start a new one, as the route asks."""
         match route:
             case EventRoute(event_id, registration_id):
                 self._registration_to_focus = registration_id
                 self.show_record(event_id)
             case NewEventRoute(body_id):
                 self.live.call_when_loaded(lambda: self._create_on(self.month.day, body_id))
-            case NextSeasonRoute():
-                self._repeat(())
 
     def show_record(self, record_id: int) -> None:
         """Show an event in its month and focus its registration field."""
@@ -309,22 +301,21 @@ class EventsPage(EventsPageBase, ScanHandler):
         if events:
             self.record_actions.cancel([entry.record_id for entry in events])
 
-    def _get_selected_ids(self) -> list[str]:
-        selected = [] if self.views.shows_month else [entry.id for entry in self.list.selected_rows()]
-        return selected or ([] if self._selected_event_id is None else [f"event:{self._selected_event_id}"])
+    def _get_selected_ids(self) -> list[int]:
+        rows = () if self.views.shows_month else self.list.selected_rows()
+        selected = [entry.record_id for entry in rows if entry.is_event]
+        return selected or ([] if self._selected_event_id is None else [self._selected_event_id])
 
-    def _repeat(self, keys: Sequence[str]) -> None:
-        from secretariat.features.recurrence.ui.repeat_event_dialog import RepeatDialog
+    def _repeat(self, event_ids: Sequence[int]) -> None:
+        from secretariat.features.events.ui.duplicate_dialog import open_duplicate_dialog
 
-        dialog = RepeatDialog(self, self.context, keys, self.month.day)
-        dialog.created.connect(self._show_first_copy)
-        dialog.open()
-
-    def _show_first_copy(self, first: ScheduledOccasion) -> None:
-        if first.is_meeting or self._split.is_narrow:  # in a narrow window the panel would cover the month
-            self.month.set_day(first.day)
+        if self._loaded is None:
+            return
+        entries = [entry for entry in self._loaded.entries if entry.is_event and entry.record_id in event_ids]
+        if entries:
+            open_duplicate_dialog(self, entries, self._loaded.defaults, self._reveal_event)
         else:
-            self._reveal_event(int(first.key.partition(":")[2]))
+            self.context.notify(_("Select the event to duplicate first."), kind="warning")
 
     def _open_list_menu(self, position: QPoint, entries: Sequence[EventCalendarEntry]) -> None:
         if len(entries) == 1 and entries[0].is_event:

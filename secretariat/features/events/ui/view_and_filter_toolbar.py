@@ -59,9 +59,11 @@ class EventsBar(Toolbar):
         self.new = button(_("New event"), "primary", icon="plus", on=self.create_requested.emit)
         self.add_left(self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
         self.add_left(self.search)
-        self.repeat = icon_button("copy", _("Do again…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D")
+        self.repeat = icon_button(
+            "copy", _("Duplicate…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D"
+        )
         self.repeat_with_text = button(
-            _("Do again…"), icon="copy", on=self.repeat_requested.emit, tip=self.repeat.toolTip()
+            _("Duplicate…"), icon="copy", on=self.repeat_requested.emit, tip=self.repeat.toolTip()
         )
         self.repeat_with_text.hide()
         self.add_right(self.year, self.repeat, self.repeat_with_text, self.new)

@@ -47,7 +47,6 @@ from secretariat.core.routes import (
     NewSavedListRoute,
     NewsletterRoute,
     NewTaskRoute,
-    NextSeasonRoute,
     PaymentsRoute,
     PeopleToEraseRoute,
     PressRoute,
@@ -278,10 +277,10 @@ PALETTE_COMMANDS = (
         route=NewEventRoute(),
     ),
     PaletteCommand(
-        title=N_("Do the season again"),
+        title=N_("Repeat or duplicate events"),
         keywords=N_("events copy duplicate repeat series programme year"),
         icon="copy",
-        route=NextSeasonRoute(),
+        route=EventsRoute(),
     ),
     PaletteCommand(
         title=N_("Door and badges of an event"),

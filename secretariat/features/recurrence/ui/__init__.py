@@ -1,1 +1,0 @@
-"""Provide the « Refaire… » dialog, which repeats an event once, monthly or for a whole season."""

@@ -1,0 +1,198 @@
+"""Repeated and duplicated events, their kinds, their rooms and their clubs, on both databases."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import Territory
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.service import CommitteeInUseError
+from secretariat.features.events.commands import DuplicateEvents, RegisterParticipant
+from secretariat.features.events.commands.event_kinds import SaveEventKind
+from secretariat.features.events.models import EventOption, HalfDay
+from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState
+from secretariat.features.events.rules.repetition import (
+    Frequency,
+    format_frequency,
+    format_holiday_warning,
+    list_series_dates,
+    move_to_next_season,
+)
+from secretariat.features.events.service import EventHasRegistrationsError, InvalidEventTransitionError
+from secretariat.features.events.service.kinds_and_venues import EventKindInUseError
+from tests.helpers.season_sample import add_events, build_event
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+MAY, AUTUMN = date(2027, 5, 13), date(2027, 11, 4)
+
+
+@pytest.fixture(autouse=True)
+def _described(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+
+
+def once(event_id: int) -> DuplicateEvents:
+    return DuplicateEvents(copies=((event_id, AUTUMN),), title="Copie")
+
+
+def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Application) -> None:
+    club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
+    app.events.save_kind(SaveEventKind(name="Matinale"))
+    model = app.events.create_event(
+        build_event(
+            date(2027, 6, 10),
+            "Paie",
+            mode=EventMode.HYBRID,
+            link="https://visio.example/a",
+            host="Léa",
+            description="Café",
+            member_price=Decimal(25),
+            body_id=club,
+            kind_id=app.events.kinds()[0].kind_id,
+        )
+    )
+    app.events.register(RegisterParticipant(event_id=model, name="Hugo Delmas"))
+    with app.store.write("Parts") as unit:
+        unit.add(EventOption(event_id=model, name="Repas", price=Decimal(18)))
+        unit.add(HalfDay(event_id=model, days_after=0, starts=time(8, 30), ends=time(10)))
+    assert_undoable(app, lambda: app.events.duplicate_events(once(model)))
+    (row,) = app.events.rows(AUTUMN, AUTUMN)
+    copy = app.events.detail(row.id)
+    assert (row.starts_at.time(), row.ends_at.time()) == (time(8, 30), time(10)), "by the wall clock, in winter too"
+    assert (row.kind_name, row.body, row.mode, row.host) == ("Matinale", "Club RH", EventMode.HYBRID, "Léa")
+    assert (row.place, row.capacity, copy.member_price, copy.description) == ("Salle Lavande", 60, 25, "Café")
+    assert (copy.link, copy.registrations, app.outbox.mailings()) == ("", (), ())
+    assert copy.uid != app.events.detail(model).uid
+    with app.store.read() as read:
+        option, session = (
+            read.session.scalars(select(kind).filter_by(event_id=row.id)).one() for kind in (EventOption, HalfDay)
+        )
+        assert (option.name, option.price, session.starts, session.ends) == ("Repas", 18, time(8, 30), time(10))
+    assert_undoable(app, lambda: app.events.delete_event(row.id))
+
+
+def test_an_event_that_was_copied_can_be_deleted(app: Application) -> None:
+    (model,) = add_events(app, build_event(MAY, "Paie"))
+    app.events.duplicate_events(once(model))
+    assert_undoable(app, lambda: app.events.delete_event(model))
+
+
+def test_duplicating_twice_creates_nothing_more(app: Application) -> None:
+    (model,) = add_events(app, build_event(MAY, "Paie"))
+    app.events.duplicate_events(once(model))
+    with pytest.raises(UserError, match="déjà"):
+        app.events.duplicate_events(once(model))
+
+
+def test_a_weekly_series_is_one_action_and_keeps_its_hour_in_winter(app: Application) -> None:
+    """EVT-06."""
+    series = build_event(date(2027, 10, 21), "Chorale", frequency=Frequency.WEEKLY, repeat_until=AUTUMN, is_draft=True)
+    assert_undoable(app, lambda: app.events.create_event(series))
+    assert [(row.starts_on.day, row.starts_at.time(), row.state) for row in app.events.year_rows(2027)] == [
+        (day, time(8, 30), EventState.DRAFT) for day in (21, 28, 4)
+    ]
+
+
+@pytest.mark.parametrize(
+    ("first", "frequency", "name", "days"),
+    [
+        (
+            date(2027, 3, 4),
+            Frequency.FORTNIGHTLY,
+            "Toutes les deux semaines",
+            [(3, 4), (3, 18), (4, 1), (4, 15), (4, 29)],
+        ),
+        (date(2027, 1, 31), Frequency.MONTHLY_DATE, "Le 31 du mois", [(1, 31), (2, 28), (3, 31), (4, 30)]),
+        (date(2027, 2, 11), Frequency.MONTHLY_WEEKDAY, "Le 2e jeudi du mois", [(2, 11), (3, 11), (4, 8)]),
+        (
+            date(2027, 1, 29),
+            Frequency.MONTHLY_WEEKDAY,
+            "Le dernier vendredi du mois",
+            [(1, 29), (2, 26), (3, 26), (4, 30)],
+        ),
+    ],
+)
+def test_a_series_follows_its_first_date(
+    first: date, frequency: Frequency, name: str, days: list[tuple[int, int]]
+) -> None:
+    assert [(day.month, day.day) for day in list_series_dates(first, frequency, date(2027, 4, 30))] == days
+    assert format_frequency(frequency, first) == name
+
+
+@pytest.mark.parametrize("until", [None, date(2027, 5, 19), date(2029, 5, 14)])
+def test_a_series_without_a_sensible_end_is_refused(until: date | None) -> None:
+    with pytest.raises(ValidationError):
+        build_event(MAY, "Chorale", frequency=Frequency.WEEKLY, repeat_until=until)
+
+
+def test_next_season_keeps_the_rank_of_a_monthly_event_and_the_rhythm_of_a_weekly_one() -> None:
+    events = [("Club", date(2027, 6, 8)), ("Chorale", date(2027, 6, 22)), ("Chorale", date(2027, 6, 29))]
+    assert move_to_next_season(events) == [date(2028, 6, 13), date(2028, 6, 20), date(2028, 6, 27)]
+
+
+def test_public_holidays_are_those_of_the_place() -> None:
+    good_friday = [date(2027, 3, 26)]
+    assert format_holiday_warning(good_friday, Territory.METROPOLE, "79000") == ""
+    assert "26/03/2027" in format_holiday_warning(good_friday, Territory.METROPOLE, "67000")
+    assert "24/09/2027" in format_holiday_warning([date(2027, 9, 24)], Territory.CALEDONIE, "98800")
+
+
+def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -> None:
+    key = app.events.save_kind(SaveEventKind(name="Matinale"))
+    add_events(
+        app, build_event(MAY, "A", kind_id=app.events.kinds()[0].kind_id), build_event(MAY, "B", EventKind.BREAKFAST)
+    )
+    assert_undoable(app, lambda: app.events.save_kind(SaveEventKind(key=key, name="Stage", family=EventGroup.TRAINING)))
+    app.events.save_kind(SaveEventKind(key="breakfast", name="Café", family=EventGroup.CLUB, is_offered=False))
+    assert [(row.kind_name, row.kind, row.group) for row in app.events.rows(MAY, MAY)] == [
+        ("Stage", EventKind.TRAINING, EventGroup.TRAINING),
+        ("Café", EventKind.BREAKFAST, EventGroup.GATHERING),
+    ]
+    assert [kind.name for kind in app.events.kinds() if not kind.is_offered] == ["Café"]
+    for kept in (key, "fair"):
+        with pytest.raises(EventKindInUseError):
+            app.events.remove_kind(kept)
+    for name in ("stages", " "):
+        with pytest.raises(ValidationError):
+            app.events.save_kind(SaveEventKind(name=name))
+    unused = app.events.save_kind(SaveEventKind(name="Gala"))
+    assert_undoable(app, lambda: app.events.remove_kind(unused))
+
+
+def test_a_room_is_remembered_once_however_it_was_written(app: Application) -> None:
+    add_events(
+        app,
+        build_event(date(2020, 1, 6), "Ancien", place="Démolie"),
+        build_event(MAY, "A", place="salle lavande", address="2 rue Haute", capacity=80),
+        build_event(MAY, "B", capacity=12),
+        build_event(MAY, "C", capacity=500, mode=EventMode.HYBRID),
+        build_event(MAY, "D", place="Zoom", mode=EventMode.REMOTE),
+    )
+    assert [(room.name, room.address, room.capacity) for room in app.events.venues()] == [
+        ("Salle Lavande", "2 rue Haute", 80)
+    ]
+
+
+def test_several_events_are_changed_in_one_step_or_not_at_all(app: Application) -> None:
+    club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
+    ids = add_events(app, build_event(AUTUMN, "A"), build_event(AUTUMN, "B"))
+    assert_undoable(app, lambda: app.events.assign_events_to_committee(ids, club))
+    with pytest.raises(CommitteeInUseError, match="un événement, une élection"):
+        app.committees.remove_committee(club)
+    with pytest.raises(InvalidEventTransitionError):
+        app.events.open_events(ids)
+    app.events.register(RegisterParticipant(event_id=ids[1], name="Hugo Delmas"))
+    assert_undoable(app, lambda: app.events.cancel_events(ids))
+    with pytest.raises(EventHasRegistrationsError):
+        app.events.delete_events(ids)
+    assert [row.id for row in app.events.load_committee_events(club)] == ids

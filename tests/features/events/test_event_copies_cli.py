@@ -1,0 +1,55 @@
+"""``events copy``."""
+
+from __future__ import annotations
+
+import json
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.events.rules import EventKind
+from tests.helpers.cli.runner import Run
+from tests.helpers.season_sample import add_events, build_event
+
+YEAR = date.today().year + 2
+
+
+@pytest.fixture
+def file(tmp_path: Path) -> Path:
+    """One breakfast, in the June of a year to come."""
+    app = bootstrap.new_association(tmp_path / "s.secretariat", Settings())
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    add_events(app, build_event(date(YEAR, 6, 17), "Petit déjeuner RGPD", EventKind.BREAKFAST))
+    app.close_without_backup()
+    return tmp_path / "s.secretariat"
+
+
+def test_an_event_is_copied_to_a_day_once_however_often_it_is_asked(run: Run, file: Path) -> None:
+    copy = ("--db", file, "events", "copy", 1, "--on", f"14/07/{YEAR}")
+    assert "férié" in run(*copy, "--dry-run").out
+    assert [line["date"] for line in json.loads(run(*copy, "--json").out)] == [f"{YEAR}-07-14"]
+    assert run(*copy).code == 1
+
+
+@pytest.mark.parametrize(("option", "days"), [("--weekly", ["06-24", "07-01", "07-08"]), ("--fortnightly", ["07-01"])])
+def test_an_event_is_repeated_until_a_date(run: Run, file: Path, option: str, days: list[str]) -> None:
+    result = run("--db", file, "events", "copy", 1, option, "--until", f"10/07/{YEAR}", "--json")
+    assert [line["date"] for line in json.loads(result.out)] == [f"{YEAR}-{day}" for day in days]
+
+
+def test_an_event_is_copied_to_next_season_on_its_weekday(run: Run, file: Path) -> None:
+    (line,) = json.loads(run("--db", file, "events", "copy", 1, "--next-season", "--json").out)
+    day = date.fromisoformat(line["date"])
+    assert (day.year, day.month, day.weekday()) == (YEAR + 1, 6, date(YEAR, 6, 17).weekday())
+
+
+@pytest.mark.parametrize(
+    "wrong", [("9", "--next-season"), ("1", "--weekly"), ("1", "--weekly", "--until", "01/01/2020")]
+)
+def test_what_cannot_be_copied_is_one_sentence(run: Run, file: Path, wrong: tuple[str, ...]) -> None:
+    result = run("--db", file, "events", "copy", *wrong)
+    assert (result.code, len(result.err.splitlines())) == (1, 1)

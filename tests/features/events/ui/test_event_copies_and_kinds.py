@@ -1,0 +1,182 @@
+"""« Répéter » and « Dupliquer… » in the window; kinds, rooms and the page of a club."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, time
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication, QMenu
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.routes import CommitteeRoute, EventRoute, EventSettingsRoute, EventsRoute, NewEventRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rules import EventKind, EventState
+from secretariat.ui.shell.app import make_window
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.season_sample import NOW, add_events, build_event
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture
+def app(home: Path) -> Application:
+    application = Application(
+        Store.create(home / "s.secretariat", clock=FixedClock(NOW), actor="Camille", workstation="seat-1")
+    )
+    application.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    return application
+
+
+@pytest.fixture
+def window(app: Application, qtbot: Any) -> Iterator[MainWindow]:
+    """Open the main window on ``app``."""
+
+    def opened(*_given: object, **_named: object) -> Application:
+        return app
+
+    main_window = make_window(Settings(actor="Camille", theme="light"), open_association=opened, new_association=opened)
+    main_window.resize(1366, 728)
+    main_window.show()
+    main_window.open_target(app.store.target)
+    settle(main_window)
+    yield main_window
+    main_window.close()
+    qtbot.waitUntil(lambda: not main_window.isVisible())
+    main_window.deleteLater()
+
+
+def at_event(window: MainWindow, hands: SimulatedUser, event_id: int) -> Any:
+    window.go_to(EventRoute(event_id))
+    hands.wait()
+    return window.current_page()
+
+
+def coming(app: Application, since: date = date(2027, 9, 1)) -> tuple[EventRow, ...]:
+    return app.events.rows(since, date(2028, 8, 31))
+
+
+@pytest.mark.smoke
+def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    """EVT-06."""
+    window.go_to(NewEventRoute())
+    hands.wait()
+    page: Any = window.current_page()
+    form = page.editor.form
+    assert not form.fields["repeat_until"].isVisible()
+    hands.type("Chorale")
+    form.focus("starts_on")
+    hands.type("14/10/2027")
+    form.focus("frequency")
+    assert form.frequency.itemText(4) == "Le 2e jeudi du mois"
+    hands.press("Down", "Tab")
+    hands.type("18/11/2027")
+    assert form.series.count.text() == "6 événements, du 14/10/2027 au 18/11/2027."
+    assert "11/11/2027" in form.series.holidays.text()
+    hands.press("Ctrl+Return")
+    assert [row.starts_on.day for row in coming(app)] == [14, 21, 28, 4, 11, 18]
+    app.undo()
+    assert coming(app) == ()
+
+
+def test_one_event_is_duplicated_to_the_next_same_weekday(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    page = at_event(window, hands, *add_events(app, build_event(date(2027, 5, 13), "Paie")))
+    hands.press("Ctrl+D")
+    hands.press("Ctrl+Return")
+    assert (page.panel.detail.row.title, page.panel.detail.row.starts_on) == ("Paie", date(2027, 6, 3))
+
+
+def test_several_lines_are_duplicated_given_to_a_club_or_cancelled_at_once(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
+    add_events(
+        app, *(build_event(date(2027, 6, day), title) for day, title in ((8, "Paie"), (15, "Congés"), (22, "Autre")))
+    )
+    window.go_to(EventsRoute())
+    hands.wait()
+    page: Any = window.current_page()
+    window.show_page("event_list")
+    page.list.setFocus()
+    hands.press("Home", "Shift+Down", "Ctrl+D", "Ctrl+Return")
+    assert [(row.title, row.starts_on) for row in coming(app)] == [
+        ("Paie", date(2028, 6, 13)),
+        ("Congés", date(2028, 6, 20)),
+    ]
+    page.list.setFocus()
+    hands.press("Ctrl+A")
+    menu = page.list.create_context_menu(page.list.selected_rows())
+    page.record_actions.add_bulk_actions(menu, page.list.selected_rows(), app.committees.committees())
+    next(action for action in menu.findChild(QMenu).actions() if action.text() == "Club RH").trigger()
+    hands.wait()
+    hands.press("Del")
+    assert {(row.body_id, row.state) for row in coming(app)} == {(club, EventState.CANCELLED)}
+
+
+def test_a_kind_named_in_the_settings_and_a_known_room_serve_the_next_event(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    page = at_event(
+        window, hands, *add_events(app, build_event(date(2027, 6, 8), "Jury", address="2 rue Haute", at=time(9)))
+    )
+    page.new_record()
+    window.go_to(EventSettingsRoute())
+    hands.wait()
+    settings: Any = QApplication.activeModalWidget()
+    settings.section("events").kinds.add()
+    hands.type("Matinale")
+    hands.press("Ctrl+Return")
+    hands.click(settings.close_button)
+    form = page.editor.form
+    form.kind.setCurrentIndex(form.kind.findText("Matinale"))
+    form.fields["title"].control.setText("IA")
+    form.focus("place")
+    hands.type("lav")
+    hands.press("Down", "Return")
+    assert form.fields["place"].message.startswith("Pris par «\u00a0Jury\u00a0»")
+    page.editor.submit()
+    hands.wait()
+    detail = page.panel.detail
+    assert (detail.row.kind_name, detail.row.place, detail.address, detail.row.city, detail.row.capacity) == (
+        "Matinale",
+        "Salle Lavande",
+        "2 rue Haute",
+        "Clairvent",
+        60,
+    )
+
+
+def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    app.committees.save_committee(SaveCommittee(kind=CommitteeKind.COMMISSION, name="Commission Label"))
+    club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH", position=1))
+    past, _other = add_events(
+        app, build_event(date(2027, 5, 20), "Paie", body_id=club), build_event(date(2027, 5, 21), "Autre")
+    )
+    app.events.add_walk_in(RegisterParticipant(event_id=past, name="Hugo Delmas"))
+    window.go_to(CommitteeRoute(body_id=club))
+    hands.wait()
+    meetings: Any = window.current_page()
+    group = meetings.committees.group
+    assert [(row.name, row.count) for row in group.tables["people"].shown_rows()] == [("Hugo Delmas", 1)]
+    assert [row.title for row in group.tables["dates"].shown_rows()] == ["Paie"]
+    group.parts.choose("dates")
+    hands.click(group.add)
+    hands.press("Ctrl+Return")
+    assert [(row.title, row.kind) for row in app.events.load_committee_events(club)][1:] == [
+        ("Club RH", EventKind.CLUB)
+    ]
