@@ -278,15 +278,12 @@ class MinuteBookRoute(MeetingsRoute):
     """Open the minute book."""
 
 
-@dataclass(frozen=True)
 class CommitteesRoute(MeetingsRoute):
-    """Show the committees and their members or, with ``hours``, the volunteer hours."""
-
-    hours: bool = False
+    """Show the board and the bureau."""
 
 
 @dataclass(frozen=True)
-class CommitteeRoute(CommitteesRoute):
+class CommitteeRoute(Route):
     """Show a club or a commission, by default the last one displayed."""
 
     body_id: int | None = None

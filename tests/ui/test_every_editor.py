@@ -21,8 +21,8 @@ import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.charters.ui.charter_and_signature_forms
-import secretariat.features.committees.ui.committee_and_mandate_editors
-import secretariat.features.committees.ui.main_view
+import secretariat.features.committees.ui.editors
+import secretariat.features.committees.ui.page
 import secretariat.features.dues.ui.campaign_controller
 import secretariat.features.dues.ui.due_and_payment_side_forms
 import secretariat.features.dues.ui.due_menu
@@ -37,7 +37,6 @@ import secretariat.features.grants.ui.expense_form
 import secretariat.features.grants.ui.questionnaire_and_report_forms
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
-import secretariat.features.meetings.ui.agenda_convocation_attachment_actions
 import secretariat.features.meetings.ui.decision_follow_up_forms
 import secretariat.features.meetings.ui.election_setup_dialog
 import secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions
@@ -45,6 +44,7 @@ import secretariat.features.meetings.ui.live_meeting.election_view
 import secretariat.features.meetings.ui.live_meeting.new_resolution_editor
 import secretariat.features.meetings.ui.live_meeting.proxies_view
 import secretariat.features.meetings.ui.live_meeting.vote_actions
+import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.meetings.ui.meeting_and_agenda_forms
 import secretariat.features.meetings.ui.minutes.fact_actions
 import secretariat.features.meetings.ui.minutes.fact_dialogs
@@ -84,7 +84,7 @@ from secretariat.features.charters.commands import RecordLobbyingApproach, Recor
 from secretariat.features.charters.models import CharterSignature
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.ui.main_view import CommitteesView
+from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.dues.commands import (
     CallDues,
     CallMissingDues,
@@ -320,7 +320,7 @@ def edit_in_bodies(which: str) -> Open:
     def opener(window: MainWindow) -> int:
         edited_rows: list[Any] = []
 
-        def edit(view: CommitteesView) -> None:
+        def edit(view: CommitteesPage) -> None:
             loaded = view._loaded
             edited_rows.append(
                 {"bodies": loaded.committees, "mandates": loaded.mandates, "hours": loaded.hours.entries}[which][0]
@@ -522,7 +522,7 @@ EDITORS = (
         opener=project_forms.edit_project,
     ),
     Edited(
-        form_source=secretariat.features.committees.ui.committee_and_mandate_editors,
+        form_source=secretariat.features.committees.ui.editors,
         tab="meetings",
         kind=Committee,
         typed="name",
@@ -530,7 +530,7 @@ EDITORS = (
         opener=edit_in_bodies("bodies"),
     ),
     Edited(
-        form_source=secretariat.features.committees.ui.committee_and_mandate_editors,
+        form_source=secretariat.features.committees.ui.editors,
         tab="meetings",
         kind=Mandate,
         typed="title",
@@ -853,7 +853,7 @@ ELSEWHERE = {
     secretariat.features.events.ui.lifecycle_export_print_actions: "steps, nothing typed",
     secretariat.ui.shell.help_and_about_dialogs: "the version of the program",
     secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
-    secretariat.features.meetings.ui.agenda_convocation_attachment_actions: "steps, nothing typed",
+    secretariat.features.meetings.ui.meeting_actions: "steps, nothing typed",
     secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",
     secretariat.features.events.ui.event_settings: (
         "test_event_copies_and_kinds.py: cards like the categories, but a kind may have no row yet"
@@ -949,7 +949,7 @@ BLIND = {
     ImportOnlineVotes,
     UnlockAccounts,
     (secretariat.features.member_directory.ui.status_and_headcount_dialogs, ChangeState),
-    (secretariat.features.committees.ui.main_view, EndMandate),
+    (secretariat.features.committees.ui.page, EndMandate),
     (secretariat.features.mail.ui.template_list, SetTemplate),
     # Says it under another name.
     RecordTicketPayment,

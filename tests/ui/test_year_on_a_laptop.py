@@ -10,6 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
 from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
@@ -50,7 +51,7 @@ def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signa
 
 
 def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, CommitteesRoute(hours=True), ENLARGED)
+    page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
     table = page.committees.hours.table
     until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(3), qtbot)
     page.committees.hours.figures.clear()  # in some years a remark on the rate takes a row
@@ -97,6 +98,6 @@ def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot)
 
 
 def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, CommitteesRoute(hours=True), ENLARGED)
+    page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
     opened.new_record()
     until(opened, page.committees.hours_editor.isVisible, qtbot)

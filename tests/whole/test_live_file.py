@@ -41,7 +41,7 @@ import secretariat.features.mail.ui.composer.sending
 import secretariat.features.mail.ui.shared.sent_message_dialog
 import secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.features.meetings.minute_book.service.generate_official_documents
-import secretariat.features.meetings.ui.agenda_convocation_attachment_actions
+import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.mobile_checkin.web_page
 import secretariat.features.privacy.service.answer_access_request
@@ -128,7 +128,7 @@ OPENERS = {
     secretariat.ui.icons: "the icons of the program",
     secretariat.features.mail.ui.composer.sending: "letters that were just written",
     secretariat.features.mail.ui.shared.sent_message_dialog: "a file that went with a message",
-    secretariat.features.meetings.ui.agenda_convocation_attachment_actions: "a new copy of a document",
+    secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
     secretariat.features.member_directory.ui.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
     secretariat.features.charters.ui.menu_actions: "a new copy of a proof or a document",

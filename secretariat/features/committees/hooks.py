@@ -66,9 +66,9 @@ def _assign_demo_events(demo: DemoContext) -> None:
 
 
 def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.committees.ui.main_view import CommitteesView
+    from secretariat.features.committees.ui.page import CommitteesPage
 
-    return CommitteesView
+    return CommitteesPage
 
 
 PAGES.add(

@@ -91,6 +91,7 @@ class CommitteeWarningKind(enum.StrEnum):
     ORGANISATION = "organisation"
     GROUP = "group"
     SIGNATURE = "signature"
+    ABSENCES = "absences"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager
 from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -20,6 +21,8 @@ from secretariat.core.routes import (
     StatuteSettingsRoute,
     StatutesRoute,
 )
+from secretariat.features.association.hookspecs import STATUTE_CHANGES
+from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
@@ -62,6 +65,7 @@ if TYPE_CHECKING:
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
+    from secretariat.features.committees.rows import CommitteeWarning
     from secretariat.features.dues.rows.scales import AssemblyVotes
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
@@ -366,3 +370,24 @@ MAILING_TOPICS.add(
         find_route=lambda mailing: MeetingRoute(mailing.about_id) if mailing.about_id else None,
     ),
 )
+
+
+@ASSEMBLY_DATES.implement(FEATURE)
+def _load_assembly_dates(session: Session, since: date) -> list[date]:
+    from secretariat.features.meetings.queries import load_assembly_dates
+
+    return load_assembly_dates(session, since)
+
+
+@COMMITTEE_WARNINGS.implement(FEATURE)
+def _iter_absence_warnings(session: Session, on: date) -> Iterator[tuple[int, CommitteeWarning]]:
+    from secretariat.features.meetings.queries.unexcused_absence_limit import iter_committee_warnings
+
+    return iter_committee_warnings(session, on)
+
+
+@STATUTE_CHANGES.implement(FEATURE)
+def _sync_resolution_rules(unit: WriteUnit) -> AbstractContextManager[None]:
+    from secretariat.features.meetings.statutes.service import sync_resolution_rules
+
+    return sync_resolution_rules(unit)

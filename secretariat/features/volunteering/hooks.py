@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import CommitteeRoute
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
 from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import MERGE_COUNTERS, PERSONAL_DATA, RowCounter
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
@@ -22,6 +25,8 @@ if TYPE_CHECKING:
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.rows import PeriodAccounts
     from secretariat.features.reports.rules import TimeGiven
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -87,3 +92,22 @@ def _add_period_hours(session: Session, accounts: PeriodAccounts) -> PeriodAccou
     from secretariat.features.volunteering.queries import load_hours_by_rate
 
     return replace(accounts, volunteered=load_hours_by_rate(session, *accounts.span))
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.volunteering.ui.page import VolunteeringPage
+
+    return VolunteeringPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="volunteering",
+        tab=Tab.NETWORK,
+        label=N_("Commissions and volunteering"),
+        routes=(CommitteeRoute,),
+        load=_load_page,
+    ),
+    order=10,
+)

@@ -40,7 +40,7 @@ from secretariat.features.charters.ui.charter_and_signature_forms import (
     build_signature_form,
     open_charter_dialog,
 )
-from secretariat.features.committees.ui.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,

@@ -44,6 +44,7 @@ from secretariat.features.meetings.ui.statutes.questionnaire_dialog import Statu
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.ui.windows import find_settings, settle
@@ -127,7 +128,7 @@ SCREENS: dict[str, ScreenOpener] = {
     },
     "desk": lambda window: window.go_to(SendConvocationRoute(assembly(get_app(window)))),
     "bodies": lambda window: window.go_to(CommitteesRoute()),
-    "hours": lambda window: window.go_to(CommitteesRoute(hours=True)),
+    "hours": lambda window: window.go_to(VolunteerHoursRoute()),
     "decisions of all": lambda window: window.go_to(DecisionsRoute()),
     "mail": lambda window: window.go_to(MailRoute()),
     "letter": lambda window: window.go_to(NewsletterRoute()),

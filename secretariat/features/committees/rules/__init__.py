@@ -45,7 +45,6 @@ class SignaturePower(TextChoices):
     JOINT = "joint", N_("Signs jointly")
 
 
-COMMITTEE_KIND_LABELS = get_choice_labels(CommitteeKind)
 # Committees whose seats are governed by the statutes.
 GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
 # Committees that members join, freely or by admission (2.4), rather than being elected.

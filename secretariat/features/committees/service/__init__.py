@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -16,10 +18,11 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.committees import documents, queries
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.documents.officers_list_pdf import write_officers
+from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.committees.models import Committee, Declaration, Mandate
 from secretariat.features.committees.queries import composition_and_vacancies, officers_and_declarations
 from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
-from secretariat.features.committees.rules import MandateOrigin
+from secretariat.features.committees.rules import JOINABLE_KINDS, MandateOrigin
 from secretariat.features.committees.service.mandate_validation import (
     check_mandate_allowed,
     load_predecessor,
@@ -157,6 +160,27 @@ class CommitteesService(BaseService):
         """
         with self._store.read() as unit:
             return composition_and_vacancies.load_committee_details(unit.session, on or self._today(unit), assembly_on)
+
+    def overview(self) -> tuple[CommitteeDetail, ...]:
+        """Return today's details of each committee, with the next assembly and the warnings that meetings know of."""
+        with self._store.read() as unit:
+            session, today = unit.session, self._today(unit)
+            assembly_on = min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
+            warnings = defaultdict(list)
+            for load_warnings in COMMITTEE_WARNINGS.all():
+                for body_id, warning in load_warnings(session, today):
+                    warnings[body_id].append(warning)
+            return tuple(
+                replace(detail, warnings=(*detail.warnings, *warnings[detail.body.id]))
+                for detail in composition_and_vacancies.load_committee_details(session, today, assembly_on)
+            )
+
+    def committees_in_use(self) -> tuple[CommitteeRow, ...]:
+        """Return the committees that forms offer: commissions and clubs only if the association follows them."""
+        with self._store.read() as unit:
+            has_commissions = "volunteering" in association_queries.load_enabled_features(unit.session)
+            committees = queries.load_committee_rows(unit.session, self._today(unit))
+        return tuple(body for body in committees if has_commissions or body.kind not in JOINABLE_KINDS)
 
     def officers(self, on: date | None = None) -> tuple[OfficerRow, ...]:
         """Return the officers at the end of a date (default: today), with the details for the prefecture."""

@@ -17,6 +17,7 @@ from secretariat.db.statement_cache import Query, cache_statement, find_record_b
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rows import AssociationDetail, StatuteRow
 from secretariat.features.association.rules import (
+    ASSEMBLIES,
     MeetingKind,
     Statutes,
     Territory,
@@ -377,3 +378,9 @@ def find_failed_quorum_date(session: Session, meeting: Meeting) -> date | None:
     """Return the date of the first meeting if this one follows a failed quorum, else None (AG-11)."""
     first = session.get(Meeting, meeting.first_meeting_id) if meeting.first_meeting_id is not None else None
     return first.held_on if first is not None and first.state is MeetingState.QUORUM_FAILED else None
+
+
+def load_assembly_dates(session: Session, since: date) -> list[date]:
+    """Load the dates of the general assemblies on or after a date, except cancelled ones."""
+    query = select(Meeting.held_on).where(Meeting.kind.in_(ASSEMBLIES), Meeting.held_on >= since)
+    return list(session.scalars(query.where(Meeting.state != MeetingState.CANCELLED)))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
 
 from sqlalchemy import and_, select
@@ -15,7 +15,7 @@ from secretariat.features.committees.queries.composition_and_vacancies import (
     MEETING_KIND_BY_COMMITTEE,
     load_committee_statutes,
 )
-from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rows import CommitteeWarning, CommitteeWarningKind, MandateRow
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
@@ -63,6 +63,17 @@ def load_absence_rows(session: Session, on: date) -> tuple[AbsenceRow, ...]:
             article=statutes.articles.get("absences_limit", ""),
         )
     return tuple(absences)
+
+
+def iter_committee_warnings(session: Session, on: date) -> Iterator[tuple[int, CommitteeWarning]]:
+    """Yield (committee id, warning) for each member who has reached the absence limit on a date."""
+    for absence in load_absence_rows(session, on):
+        message, values = absence.reason
+        kind = CommitteeWarningKind.ABSENCES
+        yield (
+            absence.body_id,
+            CommitteeWarning(kind=kind, message=message, values=values, mandate_id=absence.mandate_id),
+        )
 
 
 def _load_absences(

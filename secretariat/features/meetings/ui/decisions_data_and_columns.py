@@ -40,7 +40,7 @@ def load_decisions(app: Application) -> LoadedDecisions:
     return LoadedDecisions(
         decisions=app.decisions.decisions(),
         meetings=tuple(meetings),
-        committees=app.committees.committees(today),
+        committees=app.committees.committees_in_use(),
         people=app.committees.person_choices(),
         today=today,
     )

@@ -163,7 +163,7 @@ class ElectionSetupDialog(ModalDialog):
             boards = app.committees.committee_details(assembly_on=held_on)
             return _CandidatesData(
                 election=election,
-                committees=app.committees.committees(),
+                committees=app.committees.committees_in_use(),
                 people=app.committees.person_choices(),
                 open_seats={board.body.id: board.to_fill_count for board in boards},
             )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -254,3 +254,12 @@ def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> 
     elif meeting.video_link:
         venue = _("by video link")
     return " · ".join(part for part in (when, venue, meeting.reference) if part)
+
+
+def list_meeting_kinds(features: Collection[str], kept: MeetingKind | None = None) -> list[tuple[MeetingKind, str]]:
+    """List the kinds of meeting to offer, with their labels. ``kept`` is offered even if its feature is off."""
+    return [
+        (kind, _(kind.label))
+        for kind in MeetingKind
+        if kind is not MeetingKind.COMMISSION or kind is kept or "volunteering" in features
+    ]

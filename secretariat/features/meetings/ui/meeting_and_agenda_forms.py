@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date, time
 from typing import Any
 
@@ -10,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels, pgettext
 from secretariat.features.association.date_warnings import check_upcoming_date
-from secretariat.features.association.rules import ASSEMBLIES, MEETING_KIND_LABELS, MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
@@ -23,6 +24,7 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     guess_subject,
     omit_standard_text,
 )
+from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
@@ -47,7 +49,7 @@ class MeetingForm(FormWidget):
         self._committees: tuple[CommitteeRow, ...] = ()
         candidacy = QPlainTextEdit()
         candidacy.setMaximumHeight(72)
-        self.kind = EnumField(MeetingKind, MEETING_KIND_LABELS)
+        self.kind = ComboField(list_meeting_kinds(()))
         self.body = ComboField([(None, "")])
         self.typical_agenda_checkbox = QCheckBox(_("Begin with the usual agenda, and with what earlier meetings left"))
         self.add("kind", pgettext("meeting", "Kind"), self.kind, 6)
@@ -109,8 +111,9 @@ class MeetingForm(FormWidget):
 class MeetingEditor(RecordEditor):
     """Edit a meeting and emit a ``SaveMeeting`` for the page to run."""
 
-    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+    def __init__(self, drafts: FormDrafts, features: Collection[str], parent: QWidget | None = None) -> None:
         self._detail: MeetingDetail | None = None
+        self._features = features
         self._form = MeetingForm()
         super().__init__(
             self._form,
@@ -151,7 +154,7 @@ class MeetingEditor(RecordEditor):
         verb: str,
     ) -> None:
         self._form.saved_date = None if self._detail is None else self._detail.held_on
-        self._form.prepare(committees, today)
+        self._form.kind.set_options(list_meeting_kinds(self._features, kept=values["kind"]))
         self._form.kind.set_value(values["kind"])
         self._form.prepare(committees, today)
         self.record.setText(verb)

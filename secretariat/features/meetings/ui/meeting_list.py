@@ -334,7 +334,8 @@ class MeetingList(QFrame):
 
     def _open_others(self) -> None:
         menu = PlainMenu(self)
-        for kind in (MeetingKind.BUREAU, MeetingKind.COMMISSION):
+        has_commissions = any(meeting.kind is MeetingKind.COMMISSION for meeting in self._rows)
+        for kind in (MeetingKind.BUREAU, MeetingKind.COMMISSION) if has_commissions else (MeetingKind.BUREAU,):
             menu.addAction(_(MEETING_KIND_LABELS[kind])).triggered.connect(partial(self._choose_kind, kind.value))
         self.others.open_menu(menu)
 

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
-from typing import Any
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtCore import QPoint
+from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtWidgets import QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.routes import (
     AttendanceSheetRoute,
@@ -21,22 +24,23 @@ from secretariat.core.routes import (
     Route,
     StatutesRoute,
 )
-from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.ui.agenda_convocation_attachment_actions import MeetingActions
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
+from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
-from secretariat.features.meetings.ui.lazy_subviews import MeetingSubviewsMixin
-from secretariat.features.meetings.ui.meeting_forms_controller import MeetingEditorController
+from secretariat.features.meetings.ui.meeting_actions import MeetingActions
 from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change
 from secretariat.features.meetings.ui.minutes.search_highlight import MinutesSearchHighlighter
-from secretariat.features.meetings.ui.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
@@ -44,12 +48,65 @@ from secretariat.ui.widgets.basic_controls import make_stack, row
 from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
+
+if TYPE_CHECKING:
+    from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
+    from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
+    from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
+    from secretariat.features.meetings.ui.meeting_and_agenda_forms import (
+        AgendaItemEditor,
+        DocumentTitleEditor,
+        MeetingEditor,
+    )
+
+P = TypeVar("P", bound="MeetingSubview | MinutesView")
+E = TypeVar("E", bound=RecordEditor)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingOverviewData:
+    """Hold everything that the page shows of one meeting."""
+
+    detail: MeetingDetail
+    roll: RollDetail
+    plan: MeetingPlan
+    suggestions: tuple[AgendaSuggestion, ...]
+
+
+def load_meeting_list(app: Application) -> tuple[tuple[MeetingRow, ...], date, Any]:
+    """Load all meetings, today's date, and the further searchable text by meeting id."""
+    return app.meetings.meetings(), app.clock.today(str(app.zone)), app.minutes.load_search_texts()
+
+
+def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewData:
+    """Load a meeting with its roll, deadlines and agenda suggestions.
+
+    If the meeting was opened, the attendance figures are those at its opening.
+    """
+    detail, roll = app.meetings.detail_and_roll(meeting_id)
+    if any(detail.presences.values()) and (live_meeting := app.live_meeting.detail(meeting_id)).opened_at is not None:
+        # The attendance list would also count people who arrived after others had left.
+        quorum = live_meeting.snapshot(live_meeting.opened_at).quorum
+        opening_counts = {
+            AttendanceStatus.PRESENT: quorum.room,
+            AttendanceStatus.REMOTE: quorum.remote,
+            AttendanceStatus.REPRESENTED: quorum.represented,
+        }
+        detail = replace(detail, presences={**detail.presences, **opening_counts})
+    return MeetingOverviewData(
+        detail=detail,
+        roll=roll,
+        plan=app.planning.plan(meeting_id),
+        suggestions=app.planning.agenda_suggestions(meeting_id),
+    )
+
 
 _MIN_DETAIL_WIDTH = 640
 
 
-class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
+class MeetingsPage(Page, ScanHandler):
     """Show the meetings in the main window. All reads and writes go through the application."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -60,7 +117,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         self._is_editing_minutes = False
         self.list = MeetingList()
         self.view = MeetingView()
-        self.record_actions = MeetingActions(self)
+        self.record_actions = MeetingActions(self, self.view)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Choose a meeting"), _("Its preparation appears here."))
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
@@ -99,7 +156,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         app = self.app
 
         def read(_progress: object) -> Any:
-            return app.committees.committees(), app.clock.today(app.association.detail().time_zone)
+            return app.committees.committees(), app.today
 
         act(self.context, read, on_done=self.editing.open_new, owner=self)
 
@@ -318,6 +375,83 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         """Open the actions menu of the meeting shown at a screen position."""
         self.record_actions.build_menu().popup(position)
 
+    # Sub-views and editors, created on first use
+
+    def _add_subview(self, view: P) -> P:
+        view.left.connect(self.show_meeting)
+        if isinstance(view, MeetingSubview):
+            view.back.show()
+        self.right.addWidget(view)
+        return view
+
+    def _connect_editor(self, editor: E, save: Any) -> E:
+        editor.closed.connect(self.editing.leave_editor)
+        editor.recorded.connect(save)
+        return editor
+
+    @cached_property
+    def roll(self) -> ElectoralRollView:
+        """Return the view of the electoral roll."""
+        return self._add_subview(ElectoralRollView(self.context))
+
+    @cached_property
+    def attendance(self) -> AttendanceView:
+        """Return the attendance view."""
+        from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
+
+        return self._add_subview(AttendanceView(self.context))
+
+    @cached_property
+    def proxies(self) -> ProxiesView:
+        """Return the view in which proxies are recorded."""
+        from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
+
+        return self._add_subview(ProxiesView(self.context))
+
+    @cached_property
+    def register(self) -> ConvocationLogView:
+        """Return the view of the issued convocations."""
+        from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
+
+        return self._add_subview(ConvocationLogView(self.context))
+
+    @cached_property
+    def decisions(self) -> DecisionsView:
+        """Return the view of the meeting's decisions."""
+        return self._add_subview(DecisionsView(self.context))
+
+    @cached_property
+    def minutes(self) -> MinutesView:
+        """Return the view in which minutes are edited."""
+        view = self._add_subview(MinutesView(self.context))
+        view.step_requested.connect(self.go_to_step)
+        return view
+
+    @cached_property
+    def editor(self) -> MeetingEditor:
+        """Return the meeting editor."""
+        from secretariat.features.meetings.ui.meeting_and_agenda_forms import MeetingEditor
+
+        editor = self._connect_editor(
+            MeetingEditor(self.context.drafts, self.context.features), self.editing.save_meeting
+        )
+        self.right.addWidget(editor)
+        return editor
+
+    @cached_property
+    def item_editor(self) -> AgendaItemEditor:
+        """Return the agenda item editor."""
+        from secretariat.features.meetings.ui.meeting_and_agenda_forms import AgendaItemEditor
+
+        return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
+
+    @cached_property
+    def document_editor(self) -> DocumentTitleEditor:
+        """Return the editor of document titles."""
+        from secretariat.features.meetings.ui.meeting_and_agenda_forms import DocumentTitleEditor
+
+        return self._connect_editor(DocumentTitleEditor(self.context.drafts), self.editing.save_document)
+
 
 def connect_page_signals(page: MeetingsPage) -> None:
     """Connect the signals of the meetings page's widgets to their actions."""
@@ -329,6 +463,10 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.list.create_requested.connect(page.new_record)
     page.list.edit_requested.connect(page.edit_record)
     page.list.menu_requested.connect(page.open_menu_at)
+    page.record_actions.step_requested.connect(page.go_to_step)
+    page.record_actions.create_requested.connect(page.new_record)
+    page.record_actions.edit_requested.connect(page.edit_record)
+    page.record_actions.meeting_added.connect(page.show_new)
     view = page.view
     for tool in MEETING_TOOLS.enabled(page.context.features):
         if tool.file_extensions:
@@ -346,3 +484,63 @@ def connect_page_signals(page: MeetingsPage) -> None:
     view.documents.announce_requested.connect(lambda: editing.edit_document(None))
     view.documents.rename_requested.connect(editing.edit_document)
     view.quorum.roll_requested.connect(lambda: page.go_to_step(MeetingStep.ROLL))
+
+
+class MeetingEditorController(QObject):
+    """Open the editors of the meetings page and run the commands that they emit."""
+
+    def __init__(self, page: MeetingsPage) -> None:
+        super().__init__(page)
+        self._page = page
+
+    def open_new(self, loaded: Any) -> None:
+        """Open the editor for a new meeting. ``loaded`` is ``(committees, today)``."""
+        page = self._page
+        committees, today = loaded
+        page.editor.open_new(committees, today)
+        page.right.setCurrentWidget(page.editor)
+
+    def edit_meeting(self, committees: Any) -> None:
+        """Open the editor for the meeting shown."""
+        page = self._page
+        if page.view.detail is not None:
+            page.editor.open_existing(page.view.detail, committees)
+            page.right.setCurrentWidget(page.editor)
+
+    def edit_item(self, item: Any) -> None:
+        """Open the agenda item editor in the right column; None starts a new item."""
+        page = self._page
+        if page.view.detail is not None:
+            page.view.show_side(page.item_editor)
+            page.item_editor.open_item(page.view.detail, item)
+
+    def edit_document(self, document: Any) -> None:
+        """Open the document title editor in the right column; None starts a new document."""
+        page = self._page
+        if page.view.detail is not None:
+            page.view.show_side(page.document_editor)
+            page.document_editor.open_document(page.view.detail.id, document)
+
+    def leave_editor(self) -> None:
+        """Return from an editor to the view from which it was opened."""
+        page = self._page
+        if page.right.currentWidget() is not page.view:
+            page.show_meeting()
+        else:
+            page.view.show_side(None)
+            page.view.agenda.items.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def save_meeting(self, command: SaveMeeting) -> None:
+        """Save a meeting and show it."""
+        page = self._page
+        page.editor.execute_command(page.context, command, page.app.meetings.save_meeting, page.show_saved)
+
+    def save_item(self, command: SaveAgendaItem) -> None:
+        """Save an agenda item."""
+        page = self._page
+        page.item_editor.execute_command(page.context, command, page.app.meetings.save_agenda_item)
+
+    def save_document(self, command: SaveDocument) -> None:
+        """Save the title of a meeting document."""
+        page = self._page
+        page.document_editor.execute_command(page.context, command, page.app.meetings.save_document)

@@ -62,6 +62,7 @@ from secretariat.core.routes import (
 )
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.related_members.routes import RelatedVotersRoute
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -406,7 +407,7 @@ PALETTE_COMMANDS = (
         title=N_("Hours given"),
         keywords=N_("hour volunteers volunteering time"),
         icon="clock",
-        route=CommitteesRoute(hours=True),
+        route=VolunteerHoursRoute(),
     ),
     PaletteCommand(
         title=N_("Requests about personal data"),

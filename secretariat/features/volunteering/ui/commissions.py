@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.routes import EventRoute, MeetingRoute, MeetingStep, NewEventRoute
-from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.events.rules import EventStatus
 from secretariat.features.events.ui.calendar_entries import EventCalendarEntry, build_event_entry, build_meeting_entry
@@ -27,6 +27,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -59,6 +60,7 @@ class ClubPageData:
     people: tuple[ClubParticipant, ...] = ()
     dates: tuple[EventCalendarEntry, ...] = ()
     decisions: tuple[DecisionRow, ...] = ()
+    warnings: tuple[CommitteeWarning, ...] = ()
     held_count: int = 0
     now: datetime
 
@@ -107,6 +109,7 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
         body=body,
         people=tuple(people),
         dates=tuple(dates),
+        warnings=next(detail.warnings for detail in app.committees.committee_details() if detail.body.id == body.id),
         held_count=len(held),
         now=now,
         decisions=app.decisions.decisions(body_id=body.id),
@@ -151,7 +154,8 @@ class ClubPage(QWidget):
         self._empty = EmptyState("people", "")
         self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
         self._head = wrap_layout(column(row(self.choice, (self.about, 1), self.edit), row(self.parts, None, self.add)))
-        self.setLayout(column(self._head, (wrap_in_card(self._stack), 1)))
+        self.warnings = ResultStrip("warn", "")
+        self.setLayout(column(self._head, self.warnings, (wrap_in_card(self._stack), 1)))
         self.choice.activated.connect(lambda _index: self.select_club(self.choice.value()))
         self.parts.chosen.connect(self._show_part)
         for signal in (self.tables[PEOPLE].activated_row, self.tables[PEOPLE].edit_requested):
@@ -176,6 +180,7 @@ class ClubPage(QWidget):
     def _show(self, group: ClubPageData) -> None:
         self._group, body = group, group.body
         self._head.setVisible(body is not None)
+        self.warnings.set_result("warn", " ".join(_(warning.message, **warning.values) for warning in group.warnings))
         self.choice.set_options([(committee.id, committee.name) for committee in group.groups])
         for key, rows in ((PEOPLE, group.people), (DATES, group.dates), (DECISIONS, group.decisions)):
             self.tables[key].rows_model().replace(rows)
@@ -203,7 +208,7 @@ class ClubPage(QWidget):
             DECISIONS: (_("No decision yet"), _("What its meetings decide is followed here.")),
         }[key]
         if self._group.body is None:
-            empty = _("No club or commission yet"), _("Create one with “New body”.")
+            empty = _("No club or commission yet"), ""
         self._empty.set_texts(*empty)
         table = self.tables[key]
         self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))

@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 
-from secretariat.core.routes import CommitteesRoute, MeetingRoute, MembersRoute, YearReportRoute
+from secretariat.core.routes import MeetingRoute, MembersRoute, YearReportRoute
 from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
 from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat, texts
@@ -36,7 +37,7 @@ def choose(window: MainWindow, menu: Any, text: str) -> None:
 def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    app, hours = get_app(opened), page_at(opened, CommitteesRoute(hours=True)).committees.hours
+    app, hours = get_app(opened), page_at(opened, VolunteerHoursRoute()).committees.hours
     year = app.today.year
     waiting, before = (
         app.service(VolunteeringService).occasions(year),

@@ -19,7 +19,6 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rows import StatuteRow
 from secretariat.features.association.rules import (
-    MEETING_KIND_LABELS,
     PARAMETERS,
     PARAMETERS_BY_NAME,
     RULE_GROUP_LABELS,
@@ -30,13 +29,14 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS
+from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.features.meetings.ui.statutes.rule_explanations import (
+    RollSize,
     explain_statute_rule,
     format_statute_value,
     has_explanation,
 )
 from secretariat.features.meetings.ui.statutes.rule_fields import build_statute_control
-from secretariat.features.member_directory.rows import MembershipCounts
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import (
@@ -53,7 +53,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import EnumField, SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
@@ -87,7 +87,7 @@ class StatuteRuleLine:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _StatutesData:
     rows: tuple[StatuteRow, ...]
-    counts: MembershipCounts
+    counts: RollSize
     today: date
 
 
@@ -125,7 +125,7 @@ class StatutesSection(SettingsSection):
         self._selected_name = PARAMETERS[0].name
         self.last_effective_on: date | None = None  # default date for the next rule
         self.body.add(row(button(_("Your statutes…"), "primary", icon="vote", on=self._open_questionnaire), None))
-        self.kind = EnumField(MeetingKind, MEETING_KIND_LABELS)
+        self.kind = ComboField(list_meeting_kinds(context.features))
         self.kind.setMinimumContentsLength(24)
         self.kind.setAccessibleName(_("Kind of meeting"))
         self.kind.activated.connect(lambda _index: self._show_rules())
@@ -249,7 +249,7 @@ class StatuteRuleCard(CardPanel):
         kind: MeetingKind,
         statutes: Statutes,
         values: Sequence[StatuteRow],
-        counts: MembershipCounts,
+        counts: RollSize,
         today: date,
     ) -> None:
         """Show the explanation, past values and editor of a rule for a meeting kind."""
@@ -333,4 +333,9 @@ def _draft_name(kind: MeetingKind, parameter: StatuteParameterSpec) -> str:
 
 def _load_data(app: Application) -> _StatutesData:
     zone = app.association.detail().time_zone
-    return _StatutesData(rows=app.association.statute_rows(), counts=app.overview.counts(), today=app.clock.today(zone))
+    counts = app.overview.counts()
+    return _StatutesData(
+        rows=app.association.statute_rows(),
+        counts=RollSize(counts.members, counts.up_to_date),
+        today=app.clock.today(zone),
+    )

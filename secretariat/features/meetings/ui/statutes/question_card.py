@@ -228,7 +228,7 @@ class QuestionCard(CardPanel):
             [question_line.key for question_line in self.question.lines if question_line.key not in self.sentences]
         )
         menu.addSeparator()
-        menu.addAction(_("Rarer rules, bureau and commissions…"), self.other_rules_requested.emit)
+        menu.addAction(_("Other rules…"), self.other_rules_requested.emit)
         self._show_menu(menu, self.more)
 
     def _build_menu(self, keys: Sequence[str]) -> PlainMenu:

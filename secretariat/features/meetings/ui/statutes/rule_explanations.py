@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
@@ -24,7 +24,6 @@ from secretariat.features.association.rules import (
     VotingRightsCutoff,
     compute_quorum_threshold,
 )
-from secretariat.features.member_directory.rows import MembershipCounts
 
 QUORUM_FRACTIONS = tuple(Fraction(*pair) for pair in ((1, 10), (1, 5), (1, 4), (1, 3), (1, 2), (2, 3), (3, 4)))
 _COMPUTED = (
@@ -64,14 +63,21 @@ def has_explanation(parameter: StatuteParameterSpec) -> bool:
     )
 
 
-def explain_statute_rule(parameter: StatuteParameterSpec, statutes: Statutes, counts: MembershipCounts) -> str:
+class RollSize(NamedTuple):
+    """Hold the numbers of members with which the effect of a rule is illustrated."""
+
+    members: int
+    up_to_date: int
+
+
+def explain_statute_rule(parameter: StatuteParameterSpec, statutes: Statutes, counts: RollSize) -> str:
     """Explain a rule with today's figures and its article: « Un quart au moins, soit 45 (art. 12) »."""
     text = _explain(parameter, statutes, counts)
     article = statutes.articles.get(parameter.name, "")
     return f"{text} ({article})" if article else text
 
 
-def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: MembershipCounts) -> str:
+def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: RollSize) -> str:
     name = parameter.name
     if name in ("quorum", "quorum_is_strict", "quorum_base"):
         return explain_quorum_rule(statutes, counts)
@@ -118,7 +124,7 @@ def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: Member
     return COUNT_EXPLAINERS[name](value)
 
 
-def explain_quorum_rule(statutes: Statutes, counts: MembershipCounts) -> str:
+def explain_quorum_rule(statutes: Statutes, counts: RollSize) -> str:
     """Explain the quorum with today's member count: « Un quart au moins, soit 45 sur 178 »."""
     if statutes.quorum is None:
         return _("No quorum: the meeting decides whoever is present")
@@ -386,7 +392,7 @@ COUNT_EXPLAINERS: Mapping[str, Callable[[Any], str]] = {
 }
 
 
-def explain_warning_threshold(name: str, share: Fraction | None, counts: MembershipCounts) -> str:
+def explain_warning_threshold(name: str, share: Fraction | None, counts: RollSize) -> str:
     """Explain from how many new voters or proxies a warning is given, with today's member count."""
     if share is None:
         return _("No warning is given")

@@ -6,8 +6,9 @@ import mimetypes
 from collections.abc import Callable, Sequence
 from functools import cached_property, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
@@ -22,6 +23,7 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
+from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.shared.hookspecs import (
@@ -35,19 +37,17 @@ from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.pdf.atomic_file_output import build_pdf_write_error
 from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file
+from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-
-if TYPE_CHECKING:
-    from secretariat.features.meetings.ui.page import MeetingsPage
 
 
 class MeetingAttachmentActions:
     """Attach, open and remove the documents of the meeting shown, in the background."""
 
-    def __init__(self, page: MeetingsPage) -> None:
-        self._page, self._context, self._app = page, page.context, page.app
+    def __init__(self, page: Page, view: MeetingView) -> None:
+        self._page, self._view, self._context, self._app = page, view, page.context, page.context.opened
 
     def remove_document(self, document: DocumentRow) -> None:
         act(
@@ -71,7 +71,7 @@ class MeetingAttachmentActions:
 
     def attach_new(self, path: Path) -> None:
         """Attach a file to the expected document of the same name, or else as a new document."""
-        detail = self._page.view.detail
+        detail = self._view.detail
         expected = (document for document in detail.documents if not document.digest) if detail is not None else ()
         matching = next(
             (document for document in expected if name_key(document.title) == name_key(path.stem.replace("_", " "))),
@@ -80,7 +80,7 @@ class MeetingAttachmentActions:
         self._attach(path, matching.title if matching else path.stem, matching)
 
     def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
-        detail = self._page.view.detail
+        detail = self._view.detail
         if detail is None:
             return
 
@@ -116,38 +116,42 @@ class MeetingAttachmentActions:
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
-class MeetingActions:
+class MeetingActions(QObject):
     """Run the actions of the meetings page in the background and report them in the notice bar."""
 
-    def __init__(self, page: MeetingsPage) -> None:
-        self._page = page
-        self._context = page.context
-        self._app = page.app
+    step_requested = Signal(str)
+    create_requested = Signal()
+    edit_requested = Signal()
+    meeting_added = Signal(int)
+
+    def __init__(self, page: Page, view: MeetingView) -> None:
+        super().__init__(page)
+        self._page, self._view, self._context, self._app = page, view, page.context, page.context.opened
         self.print_actions = MeetingPrintActions(page.context, page)
-        self.files = MeetingAttachmentActions(page)
-        page.view.documents.add_requested.connect(self.files.add)
-        page.view.documents.attach_requested.connect(self.files.attach)
-        page.view.documents.open_requested.connect(self.files.open_document)
-        page.view.documents.remove_requested.connect(self.files.remove_document)
-        page.view.documents.dropped.connect(self.files.attach_new)
-        page.view.quorum.tool_requested.connect(lambda: self.open_step_tool(MeetingStep.ROLL))
-        page.view.agenda.items.resolution_requested.connect(self.edit_resolution)
-        page.view.agenda.items.election_requested.connect(self.edit_election)
-        page.view.agenda.items.part_requested.connect(self.set_part)
-        page.view.agenda.items.report_requested.connect(self.open_report)
-        page.view.documents.report_requested.connect(self.open_report)
+        self.files = MeetingAttachmentActions(page, view)
+        view.documents.add_requested.connect(self.files.add)
+        view.documents.attach_requested.connect(self.files.attach)
+        view.documents.open_requested.connect(self.files.open_document)
+        view.documents.remove_requested.connect(self.files.remove_document)
+        view.documents.dropped.connect(self.files.attach_new)
+        view.quorum.tool_requested.connect(lambda: self.open_step_tool(MeetingStep.ROLL))
+        view.agenda.items.resolution_requested.connect(self.edit_resolution)
+        view.agenda.items.election_requested.connect(self.edit_election)
+        view.agenda.items.part_requested.connect(self.set_part)
+        view.agenda.items.report_requested.connect(self.open_report)
+        view.documents.report_requested.connect(self.open_report)
 
     @cached_property
     def resolution_editor(self) -> ResolutionEditor:
         """Return the resolution editor shown beside the meeting, creating it on first use."""
         editor = ResolutionEditor(self._context.drafts)
         editor.recorded.connect(self._save_resolution)
-        editor.closed.connect(lambda: self._page.view.show_side(None))
+        editor.closed.connect(lambda: self._view.show_side(None))
         return editor
 
     @property
     def _detail(self) -> MeetingDetail | None:
-        return self._page.view.detail
+        return self._view.detail
 
     # Agenda
 
@@ -194,7 +198,7 @@ class MeetingActions:
 
         def show(resolutions: tuple[ResolutionRow, ...]) -> None:
             existing = next((resolution for resolution in resolutions if resolution.agenda_item_id == item.id), None)
-            self._page.view.show_side(self.resolution_editor)
+            self._view.show_side(self.resolution_editor)
             self.resolution_editor.open_resolution(detail, item, existing)
 
         act(self._context, lambda _p: self._app.voting.resolutions(detail.id), on_done=show, owner=self._page)
@@ -250,22 +254,24 @@ class MeetingActions:
         page, detail = self._page, self._detail
         menu = PlainMenu(page)
         if detail is None:
-            menu.addAction(_("New meeting"), page.new_record)
+            menu.addAction(_("New meeting"), self.create_requested.emit)
             return menu
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        menu.addAction(_("Edit the meeting"), page.edit_record).setEnabled(not is_over)
-        menu.addAction(_("Electoral roll"), lambda: page.go_to_step(MeetingStep.ROLL))
-        menu.addAction(_("Register of convocations"), lambda: page.go_to_step(MeetingStep.REGISTER))
-        menu.addAction(_("Attendance"), lambda: page.go_to_step(MeetingStep.ATTEND))
+        menu.addAction(_("Edit the meeting"), self.edit_requested.emit).setEnabled(not is_over)
+        menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
+        menu.addAction(_("Register of convocations"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
+        menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
         for tool in MEETING_TOOLS.enabled(self._context.features):
             if tool.applies_to(detail):
                 menu.addAction(_(tool.title), partial(self.open_tool, tool))
-        menu.addAction(_("Minutes"), lambda: page.go_to_step(MeetingStep.MINUTES))
-        menu.addAction(_("Decisions of the meeting"), lambda: page.go_to_step(MeetingStep.DECISIONS))
-        menu.addAction(_("Follow up a decision…"), lambda: page.go_to_step(MeetingStep.FOLLOW))
+        menu.addAction(_("Minutes"), lambda: self.step_requested.emit(MeetingStep.MINUTES))
+        menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
+        menu.addAction(_("Follow up a decision…"), lambda: self.step_requested.emit(MeetingStep.FOLLOW))
         menu.addSeparator()
         if detail.to_send_count:
-            menu.addAction(_("Note the sending of the convocations…"), lambda: page.go_to_step(MeetingStep.REGISTER))
+            menu.addAction(
+                _("Note the sending of the convocations…"), lambda: self.step_requested.emit(MeetingStep.REGISTER)
+            )
         elif detail.state is MeetingState.DRAFT:
             menu.addAction(_("Record as convened"), self.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
@@ -282,7 +288,7 @@ class MeetingActions:
             menu.addAction(_("Remove the meeting"), self.remove_meeting)
         menu.addSeparator()
         menu.addAction(_("Planning to my calendar…"), self.export_calendar)
-        second = page.view.plan.second if page.view.plan is not None else None
+        second = self._view.plan.second if self._view.plan is not None else None
         if second is not None and second.meeting_id is None:
             menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
@@ -340,10 +346,10 @@ class MeetingActions:
         """Open the dialog that schedules a second meeting after a failed quorum."""
         from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 
-        detail, plan = self._detail, self._page.view.plan
+        detail, plan = self._detail, self._view.plan
         if detail is None or plan is None or plan.second is None:
             return
-        dialog = SecondMeetingDialog(self._context, self._page, detail, plan.second, self._page.show_new)
+        dialog = SecondMeetingDialog(self._context, self._page, detail, plan.second, self.meeting_added.emit)
         dialog.open()
 
     def export_calendar(self) -> None:

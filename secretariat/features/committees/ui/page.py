@@ -1,16 +1,19 @@
-"""Show each committee's current members, warnings and seats to fill, and any pending declaration."""
+"""Show « Bureau et conseil »: who sits today, what is to declare, and the mandates on any date."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rows import (
     CommitteeDetail,
     CommitteeWarning,
@@ -20,15 +23,17 @@ from secretariat.features.committees.rows import (
 )
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
-    JOINABLE_KINDS,
-    JOINING_LABELS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
+    CommitteeKind,
     MandateOrigin,
 )
 from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_renewal_lots
-from secretariat.features.meetings.rows import AbsenceRow
+from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
 from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,
@@ -41,7 +46,11 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import (
+    CardPanel,
+    Panel,
+    ScrollColumn,
+)
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _MAX_NAMES = 8
@@ -54,7 +63,6 @@ class CommitteeOverviewData:
     today: date
     details: tuple[CommitteeDetail, ...]
     declarations: tuple[DeclarationRow, ...]
-    absences: tuple[AbsenceRow, ...] = ()
 
 
 class CommitteeOverviewPage(QWidget):
@@ -63,8 +71,6 @@ class CommitteeOverviewPage(QWidget):
     ratify_requested = Signal(int)
     mandate_requested = Signal(int)
     committee_requested = Signal(int)
-    person_requested = Signal(int)  # committee id
-    page_requested = Signal(int)  # id of a club or a commission
     list_requested = Signal(object)
     declared = Signal(object)
 
@@ -80,11 +86,7 @@ class CommitteeOverviewPage(QWidget):
         for declaration in pending[:1]:
             self._cards.add(self._build_pending_declaration(declaration))
         for detail in data.details:
-            self._cards.add(
-                self._build_committee_card(
-                    detail, [absence for absence in data.absences if absence.body_id == detail.body.id]
-                )
-            )
+            self._cards.add(self._build_committee_card(detail))
         done = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
         if not pending:
             self._cards.add(self._build_last_declaration(done, data.today))
@@ -133,7 +135,7 @@ class CommitteeOverviewPage(QWidget):
         print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
         return wrap_layout(row(label(text, "muted", wrap=True), print_list, None))
 
-    def _build_committee_card(self, detail: CommitteeDetail, absences: Sequence[AbsenceRow]) -> CardPanel:
+    def _build_committee_card(self, detail: CommitteeDetail) -> CardPanel:
         body = detail.body
         card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
         count = len(detail.seats)
@@ -148,21 +150,8 @@ class CommitteeOverviewPage(QWidget):
         card.add(
             row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)
         )
-        if body.kind in JOINABLE_KINDS:
-            add = button(_("Add"), "link", icon="plus", compact=True, on=lambda: self.person_requested.emit(body.id))
-            add.setAccessibleName(_("Add somebody to “{name}”", name=body.name))
-            page = button(_("Its page"), "link", compact=True, on=lambda: self.page_requested.emit(body.id))
-            page.setAccessibleName(_("Page of “{name}”", name=body.name))
-            card.add(row(label(_(JOINING_LABELS[body.is_by_admission]), "small"), None, page, add))
         for warning in detail.warnings:
             card.add(self._build_warning(warning))
-        for absence in absences:
-            message, values = absence.reason
-            card.add(
-                self._build_warning_row(
-                    _(message, **values), _("Edit"), self.mandate_requested.emit, absence.mandate_id
-                )
-            )
         if body.kind in GOVERNING_KINDS and detail.to_fill_count:
             card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
         if detail.seats:
@@ -260,3 +249,56 @@ def _format_seats_to_fill(detail: CommitteeDetail) -> str:
             )
         )
     return f"{text} ({' ; '.join(parts)})" if parts else text
+
+
+BOARD = "board"
+_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU, CommitteeKind.ASSEMBLY)
+
+
+def _load_overview(app: Application) -> CommitteeOverviewData:
+    today = app.today
+    return CommitteeOverviewData(
+        today=today,
+        details=tuple(detail for detail in app.committees.overview() if detail.body.kind in _KINDS),
+        declarations=app.committees.declarations(today),
+    )
+
+
+class CommitteesPage(MandatesPage):
+    """Show the board and the bureau."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context, _("Officers and board"), _KINDS)
+        self.board = CommitteeOverviewPage()
+        self._set_parts({BOARD: (_("Today"), self.board), MANDATES: (_("Mandates"), self._mandates_part)})
+        self._overview_query = LiveQuery(self, context, _load_overview, self._show_overview)
+        self.board.ratify_requested.connect(self._ratify)
+        self.board.mandate_requested.connect(self._open_mandate_by_id)
+        self.board.committee_requested.connect(self._open_committee_by_id)
+        self.board.list_requested.connect(self._print_officers)
+        self.board.declared.connect(self._declare)
+
+    def _show_overview(self, overview: CommitteeOverviewData) -> None:
+        self.board.show_overview(overview)
+        people_count = len({mandate.person_id for detail in overview.details for mandate in detail.seats})
+        self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", people_count))
+
+    def _ratify(self, mandate_id: int) -> None:
+        if self._loaded is not None:
+            self._run_action(partial(self._app.committees.ratify, mandate_id, self._loaded.today))
+
+    def _declare(self, change: DeclarationRow) -> None:
+        if self._loaded is not None:
+            command = RecordDeclaration(changed_on=change.changed_on, declared_on=self._loaded.today)
+            self._run_action(partial(self._app.committees.record_declaration, command))
+
+    def _print_officers(self, changed_on: date) -> None:
+        service = self._app.committees
+        preview_print(
+            self.context,
+            self,
+            lambda target, progress: service.print_officers(target, changed_on, progress),
+            title=_("Persons in charge of the administration"),
+            file_name=_("officers {date}.pdf", date=changed_on.isoformat()),
+            progress_title=_("Writing the list"),
+        )

@@ -15,7 +15,6 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import (
-    COMMITTEE_KIND_LABELS,
     JOINABLE_KINDS,
     JOINING_LABELS,
     ORIGIN_LABELS,
@@ -168,11 +167,12 @@ class CommitteeEditor(RecordEditor):
 
     delete_requested = Signal(object)  # the CommitteeRow
 
-    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+    def __init__(self, drafts: FormDrafts, kinds: Sequence[CommitteeKind], parent: QWidget | None = None) -> None:
         self._committee: CommitteeRow | None = None
+        self._default_kind = kinds[0]
         form = FormWidget()
         form.add("name", _("Name"), QLineEdit(), required=True)
-        form.add("kind", pgettext("body", "Kind"), EnumField(CommitteeKind, COMMITTEE_KIND_LABELS), 6)
+        form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]), 6)
         seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
         form.add("seats", _("Seats"), seats, 6, help=_("Empty: no limit"))
         form.add("min_seats", _("Fewest persons"), CountEdit(), 6)
@@ -195,10 +195,10 @@ class CommitteeEditor(RecordEditor):
         """Open the form for a committee, or for a new one if None."""
         self._committee = body
         self.delete_button.setVisible(body is not None)
-        values = dict.fromkeys(self.form.fields) | {"kind": CommitteeKind.COMMISSION, "is_by_admission": False}
+        values = dict.fromkeys(self.form.fields) | {"kind": self._default_kind, "is_by_admission": False}
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}
-        name = f"body:{body.id}" if body else "body:new"
+        name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
         self.begin(values, title=_("Edit the body") if body else _("New body"), draft_name=name)
         self._on_kind_changed()
 

@@ -1,0 +1,353 @@
+"""Provide the base of the pages that list mandates and edit committees."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QStackedWidget, QWidget
+
+from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.text_normalization import search_key
+from secretariat.features.committees.commands import EndMandate
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
+from secretariat.features.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, CommitteeKind, MandateOrigin
+from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.subview_frame import MeetingSubview
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    fill_layout,
+    label,
+    make_stack,
+    row,
+    set_layout_spacing,
+    with_accessible_name,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_SOON_DAYS = 90
+
+
+def _get_status_pill(mandate: MandateRow, today: date) -> tuple[str, str, str]:
+    if mandate.starts_on > today:
+        return _("To come"), "info", "wait"
+    if not mandate.is_sitting:
+        return _("Ended"), "neutral", "none"
+    end = mandate.planned_end_on
+    if end is not None and (end - today).days <= _SOON_DAYS:
+        return _("Ends soon"), "warn", "act"
+    return _("In office"), "ok", "done"
+
+
+def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
+    """Build the mandates table's columns; ``on`` returns the date for which statuses are shown."""
+    return (
+        TableColumn(
+            key="person",
+            title=lambda: _("Person"),
+            kind="two_lines",
+            width=220,
+            stretch=2,
+            second=lambda row: row.organisation,
+            sort=lambda row: row.sort_key,
+        ),
+        TableColumn(key="title", title=lambda: pgettext("mandate", "Function"), width=170, stretch=1),
+        TableColumn(
+            key="since",
+            title=lambda: _("Since"),
+            text=lambda row: format_short_date(row.starts_on),
+            width=96,
+            sort=lambda row: row.starts_on,
+        ),
+        TableColumn(
+            key="until",
+            title=lambda: _("Until"),
+            text=_format_end_date,
+            width=96,
+            sort=lambda row: row.ended_on or row.planned_end_on or date.max,
+        ),
+        TableColumn(key="origin", title=lambda: _("Origin"), text=_format_origin, width=150, kind="muted"),
+        TableColumn(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: _get_status_pill(row, on())[0],
+            width=130,
+            kind="pill",
+            tone=lambda row: _get_status_pill(row, on())[1],
+            sign=lambda row: _get_status_pill(row, on())[2],
+        ),
+    )
+
+
+def _format_end_date(row: MandateRow) -> str:
+    end = row.ended_on or row.planned_end_on
+    return format_short_date(end) if end is not None else "—"
+
+
+def _format_origin(mandate: MandateRow) -> str:
+    """Describe how a mandate was obtained and its renewal lot; only the lot for an elected member with one."""
+    lot = "" if mandate.lot is None else _("lot {number}", number=mandate.lot)
+    if mandate.origin is MandateOrigin.ELECTED and (lot or mandate.body_kind in JOINABLE_KINDS):
+        return lot
+    return " · ".join(part for part in (_(ORIGIN_LABELS[mandate.origin]), lot) if part)
+
+
+MANDATES = "mandates"
+_WIDE = 900
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MandatesData:
+    """Hold the committees of a page, their mandates as of ``on``, and the people who may hold one."""
+
+    committees: tuple[CommitteeRow, ...]
+    mandates: tuple[MandateRow, ...]
+    people: tuple[CommitteePersonChoice, ...]
+    on: date
+    today: date
+
+
+def _load_mandates(app: Application, kinds: Sequence[CommitteeKind], on: date | None) -> MandatesData:
+    today = app.today
+    return MandatesData(
+        committees=tuple(body for body in app.committees.committees(today) if body.kind in kinds),
+        mandates=tuple(mandate for mandate in app.committees.mandates(on=on or today) if mandate.body_kind in kinds),
+        people=app.committees.person_choices(),
+        on=on or today,
+        today=today,
+    )
+
+
+class MandatesPage(MeetingSubview):
+    """Switch between the list of mandates and the parts that a subclass adds, with editors opening on the right.
+
+    It shows the committees of the given ``kinds``; a new one is of the first kind.
+    """
+
+    def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind], *tools: QWidget) -> None:
+        self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
+        self.new_committee_button = button(_("New body"), on=lambda: self._open_committee(None))
+        super().__init__(title, self.new_committee_button, self.add, *tools)
+        self.context, self._app, self._kinds = context, context.opened, kinds
+        self._loaded: MandatesData | None = None
+        self._is_wide = True
+        self._live = LiveQuery(self, context, partial(_load_mandates, kinds=kinds, on=None), self._show)
+        self._parts, self._side = QStackedWidget(), QStackedWidget()
+        self._side_card = wrap_in_card(self._side)
+        self._side_card.setFixedWidth(420)
+        self._side_card.hide()
+        self._mandates_part = self._build_mandates_page()
+        self.mandate_editor = MandateEditor(context.drafts)
+        self.committee_editor = CommitteeEditor(context.drafts, kinds)
+        self._add_editor(self.mandate_editor, self._app.committees.save_mandate)
+        self._add_editor(self.committee_editor, self._app.committees.save_committee)
+        self.committee_editor.delete_requested.connect(self._delete_committee)
+        self.search.connect_table(self.table)
+        self.choice.currentIndexChanged.connect(lambda _index: self._show_mandates())
+        self.on.value_changed.connect(lambda day: self.load() if day is not None else None)
+        self.table.activated_row.connect(self._open_mandate)
+        self.table.edit_requested.connect(self._open_mandate)
+        self.table.remove_requested.connect(self._end_mandates)
+        self.table.menu_requested.connect(self._show_context_menu)
+
+    def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]], beside: QWidget | None = None) -> None:
+        """Lay the page out. ``parts`` gives each label and widget by key; ``beside`` goes next to their labels."""
+        self.parts = SegmentedControl(
+            [(key, text) for key, (text, _part) in parts.items()], name=_("Part of the bodies")
+        )
+        for _text, part in parts.values():
+            self._parts.addWidget(part)
+        self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(parts[key][1]))
+        above = row((self.parts, Qt.AlignmentFlag.AlignLeft), None if beside is None else (beside, 1), spacing=16)
+        fill_layout(self.body, above, (row((self._parts, 1), self._side_card, spacing=16), 1))
+
+    def _add_editor(self, editor: RecordEditor, save: Callable[[Any], object]) -> None:
+        self._side.addWidget(editor)
+        editor.closed.connect(self._close_side)
+        editor.recorded.connect(partial(editor.execute_command, self.context, call=save))
+
+    def _build_mandates_page(self) -> QWidget:
+        self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=140)
+        self.on = with_accessible_name(
+            DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("Who sat on"), width=136
+        )
+        self.search = SearchField(_("Person, organisation…"), widths=(120, 216))
+        self.edit_committee_button = button(_("Edit the body"), "link", on=self._edit_selected_committee)
+        self.model = RowTableModel(
+            build_mandate_columns(lambda: self._loaded.on if self._loaded is not None else self.context.today()),
+            search=lambda mandate: search_key(mandate.person, mandate.organisation, mandate.title, mandate.body),
+            group=lambda mandate: (not mandate.is_sitting, mandate.body),
+        )
+        self.table = RowTableView(self.model, row_height=46, name=_("Mandates"))
+        self.empty = EmptyState(
+            "people",
+            _("Nobody sits here yet"),
+            _("Add the first mandate."),
+            [button(_("New mandate"), on=self.new_mandate)],
+        )
+        self._stack = make_stack(self.table, make_centred_panel(self.empty))
+        card = wrap_in_card(self._stack)
+        page = Panel("window", margins=(0,), spacing=12)
+        page.add(
+            row(
+                label(_("Who sat on"), "small"),
+                self.on,
+                8,
+                self.search,
+                8,
+                self.choice,
+                self.edit_committee_button,
+                None,
+            ),
+            (card, 1),
+        )
+        set_layout_spacing(page.content, spacing=12)
+        return page
+
+    def load(self) -> None:
+        """Reload the committees and their mandates."""
+        self._live.set_query(partial(_load_mandates, kinds=self._kinds, on=self.on.value()), self._show)
+
+    def get_exportable_list(self) -> ExportableList:
+        return build_exportable_list(self.table)
+
+    def new_mandate(self) -> None:
+        """Open the form for a new mandate in the selected committee."""
+        self._open_mandate(None)
+
+    def new_record(self) -> None:
+        self.new_mandate()
+
+    def _show(self, loaded: MandatesData) -> None:
+        self._loaded = loaded
+        chosen = self.choice.value()
+        self.choice.set_options(
+            [(None, _("All bodies")), *((body.id, f"{body.name} ({body.sitting_count})") for body in loaded.committees)]
+        )
+        self.choice.set_value(chosen)
+        self._show_mandates()
+
+    def _show_mandates(self) -> None:
+        if self._loaded is None:
+            return
+        chosen = self.choice.value()
+        rows = [mandate for mandate in self._loaded.mandates if chosen in (None, mandate.body_id)]
+        self.model.replace(rows)
+        self._stack.setCurrentIndex(0 if rows else 1)
+        self.edit_committee_button.setVisible(chosen is not None)
+
+    def _show_editor(self, editor: RecordEditor) -> None:
+        self._side.setCurrentWidget(editor)
+        self._side_card.show()
+        self._lay_out()
+
+    def _lay_out(self) -> None:
+        """Place the open editor beside the list, or instead of it in a narrow window."""
+        is_wide = self.width() >= _WIDE
+        self._parts.setVisible(self._side_card.isHidden() or is_wide)
+        if is_wide != self._is_wide:
+            self._is_wide = is_wide
+            for key in ("since", "origin"):
+                self.table.column_layout.set_shown(key, is_wide)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adapt the layout to the new size."""
+        super().resizeEvent(event)
+        self._lay_out()
+
+    def _open_mandate(self, mandate: MandateRow | None, body_id: int | None = None) -> None:
+        if self._loaded is None:
+            return
+        # The assembly has no mandates: every member belongs to it.
+        committees = [body for body in self._loaded.committees if body.kind is not CommitteeKind.ASSEMBLY]
+        if not committees:
+            self._open_committee(None)
+            return
+        self._show_editor(self.mandate_editor)
+        self.mandate_editor.open_mandate(
+            committees,
+            self._loaded.people,
+            mandates=self._loaded.mandates,
+            mandate=mandate,
+            body_id=body_id or self.choice.value(),
+            today=self._loaded.today,
+        )
+
+    def _open_mandate_by_id(self, mandate_id: int) -> None:
+        if self._loaded is not None:
+            self._open_mandate(next((mandate for mandate in self._loaded.mandates if mandate.id == mandate_id), None))
+
+    def _open_committee(self, body: CommitteeRow | None) -> None:
+        self._show_editor(self.committee_editor)
+        self.committee_editor.open_committee(body)
+
+    def _delete_committee(self, body: CommitteeRow) -> None:
+        act(
+            self.context,
+            lambda _progress: self._app.committees.remove_committee(body.id, body.version),
+            on_done=lambda _result: self.committee_editor.close_after_save(),
+            on_refused=self.committee_editor.show_error,
+            owner=self,
+        )
+
+    def _open_committee_by_id(self, body_id: int) -> None:
+        if self._loaded is not None:
+            self._open_committee(next((body for body in self._loaded.committees if body.id == body_id), None))
+
+    def _edit_selected_committee(self) -> None:
+        self._open_committee_by_id(self.choice.value())
+
+    def _run_action(self, work: Callable[[], Any]) -> None:
+        act(self.context, lambda _progress: work(), owner=self)
+
+    def _end_mandates(self, mandates: Sequence[MandateRow]) -> None:
+        """End the active mandates today; the Delete key calls this instead of erasing them."""
+        today = self._loaded.today if self._loaded is not None else self.context.today()
+        for mandate in mandates:
+            if mandate.is_sitting:
+                command = EndMandate(mandate_id=mandate.id, ended_on=max(today, mandate.starts_on))
+                self._run_action(partial(self._app.committees.end_mandate, command))
+
+    def _show_context_menu(self, position: QPoint, mandates: Sequence[MandateRow]) -> None:
+        if not mandates:
+            return
+        mandate = mandates[0]
+        menu = PlainMenu(self)
+        menu.addAction(_("Edit"), lambda: self._open_mandate(mandate))
+        menu.addAction(_("End today"), lambda: self._end_mandates(mandates)).setEnabled(mandate.is_sitting)
+        menu.addAction(_("All mandates of {name}", name=mandate.person), lambda: self._show_person(mandate.person))
+        menu.addAction(
+            _("Remove (typed by mistake)"),
+            lambda: self._run_action(partial(self._app.committees.remove_mandate, mandate.id, mandate.version)),
+        )
+        menu.popup(position)
+
+    def _show_person(self, name: str) -> None:
+        self.choice.set_value(None)
+        self.search.setText(name)
+        self.model.set_search(name)
+
+    def _close_side(self) -> None:
+        self._side_card.hide()
+        self._lay_out()
+        self.table.setFocus()

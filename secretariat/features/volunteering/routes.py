@@ -1,0 +1,7 @@
+"""Define the route to volunteer hours."""
+
+from secretariat.core.routes import CommitteeRoute
+
+
+class VolunteerHoursRoute(CommitteeRoute):
+    """Show the volunteer hours."""

@@ -1,0 +1,147 @@
+"""Show « Commissions et bénévolat »: each commission or club, the mandates in them, and volunteer hours."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+
+from secretariat.application import Application
+from secretariat.core.i18n import _
+from secretariat.core.routes import CommitteeRoute, Route
+from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rules import EventState
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
+from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow, VolunteerOccasion
+from secretariat.features.volunteering.service import VolunteeringService
+from secretariat.features.volunteering.ui.commissions import ClubPage
+from secretariat.features.volunteering.ui.hours import HoursEditor, HoursPage, RateEditor
+from secretariat.ui.context import UiContext
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+
+GROUP, HOURS = "group", "hours"
+_KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _HoursData:
+    """Hold a year's hours, and what they can be given to: any committee, and the events of that year and the last."""
+
+    hours: AnnualVolunteerHours
+    occasions: tuple[VolunteerOccasion, ...]
+    committees: tuple[CommitteeRow, ...]
+    events: tuple[EventRow, ...]
+    today: date
+
+
+def _load_hours(app: Application, year: int | None = None) -> _HoursData:
+    service, today = app.service(VolunteeringService), app.today
+    year = year or today.year
+    events = app.events.rows(date(year - 1, 1, 1), date(year, 12, 31))
+    return _HoursData(
+        hours=service.hours_year(year),
+        occasions=service.occasions(year),
+        committees=app.committees.committees(today),
+        events=tuple(event for event in reversed(events) if event.state is not EventState.CANCELLED),
+        today=today,
+    )
+
+
+class VolunteeringPage(MandatesPage):
+    """Show the commissions and clubs, and the volunteer hours."""
+
+    def __init__(self, context: UiContext) -> None:
+        self.hours = HoursPage(context)
+        super().__init__(context, "", _KINDS, *self.hours.tools)
+        self.new_committee_button.setText(_("New commission or club"))
+        self._service = self._app.service(VolunteeringService)
+        self._hours_data: _HoursData | None = None
+        self._hours_query = LiveQuery(self, context, _load_hours, self._show_hours)
+        self.group = ClubPage(context)
+        parts = {
+            GROUP: (_("Clubs and commissions"), self.group),
+            MANDATES: (_("Mandates"), self._mandates_part),
+            HOURS: (_("Hours"), self.hours),
+        }
+        self._set_parts(parts, beside=self.hours.figures)
+        self.hours_editor, self.rate_editor = HoursEditor(context.drafts), RateEditor(context)
+        self._add_editor(self.hours_editor, self._service.save_hours)
+        self._add_editor(self.rate_editor, self._service.set_hour_rate)
+        self.parts.chosen.connect(lambda _key: self._show_header())
+        self.group.person_requested.connect(partial(self._open_mandate, None))
+        self.group.mandate_requested.connect(self._open_mandate_by_id)
+        self.group.committee_requested.connect(self._open_committee_by_id)
+        self.hours.year_chosen.connect(self._choose_year)
+        self.hours.entry_requested.connect(self._open_hours)
+        self.hours.removal_requested.connect(self._remove_hours)
+        self.hours.rate_requested.connect(self._open_rate)
+        self._show_header()
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, VolunteerHoursRoute):
+            self.parts.choose(HOURS)
+            self.hours.table.setFocus()
+        elif isinstance(route, CommitteeRoute):
+            self.group.select_club(route.body_id)
+            self.parts.choose(GROUP)
+            self.group.choice.setFocus()
+
+    def get_exportable_list(self) -> ExportableList:
+        if self.parts.current() == GROUP:
+            return self.group.shown_list()
+        return build_exportable_list(self.hours.table if self.parts.current() == HOURS else self.table)
+
+    def new_mandate(self) -> None:
+        """Open the form for a new mandate in the selected committee."""
+        self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
+
+    def new_record(self) -> None:
+        if self.parts.current() == HOURS:
+            self._open_hours(None)
+        else:
+            self.new_mandate()
+
+    def _show_hours(self, loaded: _HoursData) -> None:
+        self._hours_data = loaded
+        self.hours.show_hours(loaded.hours, loaded.today.year, loaded.occasions)
+        self._show_header()
+
+    def _show_header(self) -> None:
+        is_hours = self.parts.current() == HOURS
+        for widget in (self.new_committee_button, self.add):
+            widget.setVisible(not is_hours)
+        for tool in (*self.hours.tools, self.hours.figures):
+            tool.setVisible(is_hours)
+        self.header.title.setText(_("Hours given") if is_hours else _("Clubs and commissions"))
+        self.header.subtitle.setText(self.hours.total if is_hours else "")
+
+    def _lay_out(self) -> None:
+        was_wide = self._is_wide
+        super()._lay_out()
+        self.hours.set_editor_open(not self._side_card.isHidden())
+        if self._is_wide != was_wide:
+            self.hours.set_wide(self._is_wide)
+
+    def _choose_year(self, year: int) -> None:
+        self._hours_query.set_query(partial(_load_hours, year=year), self._show_hours)
+
+    def _open_hours(self, entry: HoursRow | None) -> None:
+        if (loaded := self._hours_data) is not None and self._loaded is not None:
+            self._show_editor(self.hours_editor)
+            self.hours_editor.open_hours(
+                loaded.committees, loaded.events, self._loaded.people, entry=entry, today=loaded.today
+            )
+
+    def _open_rate(self) -> None:
+        if self._hours_data is not None:
+            self._show_editor(self.rate_editor)
+            self.rate_editor.open_rates(self._hours_data.hours)
+
+    def _remove_hours(self, entries: Sequence[HoursRow]) -> None:
+        for entry in entries:
+            self._run_action(partial(self._service.remove_hours, entry.id, entry.version))
