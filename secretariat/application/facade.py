@@ -71,10 +71,6 @@ S = TypeVar("S")
 class Application:
     """Give access to the services of an open association. Each service call is one action."""
 
-    association: AssociationService = lazy_service(
-        "features.association.service:AssociationService",
-        followed="features.meetings.statutes.service:sync_resolution_rules",
-    )
     members: MembersService = lazy_service(
         "features.members.service:MembersService",
         add_tasks="features.tasks.task_mutations:add_tasks",
@@ -124,6 +120,12 @@ class Application:
         """Return the names of the features in use, optional or not; each access reads the database."""
         with self.store.read() as unit:
             return load_enabled_features(unit.session)
+
+    @cached_property
+    def association(self) -> AssociationService:
+        from secretariat.features.association.service import AssociationService
+
+        return self.service(AssociationService)
 
     @cached_property
     def notes(self) -> NotesService:

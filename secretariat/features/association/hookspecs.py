@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import AbstractContextManager
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -10,6 +11,11 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.unit_of_work import WriteUnit
+
 
 HAS_AMOUNTS: Hook[Callable[[Session], bool]] = Hook()
 """Return whether the feature has recorded an amount, after which the currency can no longer change."""
+
+STATUTE_CHANGES: Hook[Callable[[WriteUnit], AbstractContextManager[None]]] = Hook()
+"""Return a context manager that wraps a change of the statutes, to adapt the feature's rows to it."""

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext, suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import fields
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -17,7 +17,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.registry import get_features, list_optional_features
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.db.attachments import store_attachment
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries
 from secretariat.features.association.base_service import BaseService, query_method
@@ -29,7 +28,7 @@ from secretariat.features.association.commands import (
     UpdateAssociation,
 )
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
-from secretariat.features.association.hookspecs import HAS_AMOUNTS
+from secretariat.features.association.hookspecs import HAS_AMOUNTS, STATUTE_CHANGES
 from secretariat.features.association.models import (
     Association,
     AssociationSignatory,
@@ -53,10 +52,7 @@ class CurrencyInUseError(UserError):
 
 
 class AssociationService(BaseService):
-    """Read and change the association's identity, statutes, signatories and letter templates.
-
-    ``followed`` is a context manager that updates pending resolutions when the statutes change.
-    """
+    """Read and change the association's identity, statutes, signatories and letter templates."""
 
     detail = query_method(queries.load_association_detail)
     logo = query_method(queries.load_logo)
@@ -67,15 +63,6 @@ class AssociationService(BaseService):
     subject = query_method(queries.load_template_subject)
     template_last_change = query_method(queries.load_template_last_change)
     customised_template_names = query_method(queries.load_customised_template_names)
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
-    ) -> None:
-        super().__init__(store)
-        self._sync_resolutions = followed
 
     def letterhead(self) -> Letterhead:
         """Build the header and footer of the association's documents."""
@@ -153,12 +140,12 @@ class AssociationService(BaseService):
     def set_statute(self, command: SetStatute, *others: SetStatute) -> None:
         """Save one or more statute rules, overwriting the same rule with the same effective date."""
         rule = _(PARAMETERS_BY_NAME[command.name].label)
-        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, self._sync_resolutions(unit):
+        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, _follow_statutes(unit):
             save_statute_rules(unit, (command, *others))
 
     def remove_statute(self, statute_id: int) -> None:
         """Delete a statute rule, so that its previous version or the legal default applies again."""
-        with self._store.write(N_("Rule of the statutes removed")) as unit, self._sync_resolutions(unit):
+        with self._store.write(N_("Rule of the statutes removed")) as unit, _follow_statutes(unit):
             unit.delete(unit.load(StatuteParameter, statute_id))
 
     def save_signatory(self, command: SaveSignatory) -> int:
@@ -225,3 +212,11 @@ def _build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] 
         raise InvalidImageError(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
     extension, kind = ("png", "image/png") if content.startswith(b"\x89PNG") else ("jpg", "image/jpeg")
     return {"content": content, "file_name": f"{name}.{extension}", "media_type": kind}
+
+
+@contextmanager
+def _follow_statutes(unit: WriteUnit) -> Iterator[None]:
+    with ExitStack() as stack:
+        for follow in STATUTE_CHANGES.all():
+            stack.enter_context(follow(unit))
+        yield

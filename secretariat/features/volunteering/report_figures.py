@@ -8,7 +8,6 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import CommitteesRoute
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
@@ -25,6 +24,7 @@ from secretariat.features.reports.rules import (
     TimeGiven,
 )
 from secretariat.features.volunteering.queries import load_hours_between
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 
 
 def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -73,5 +73,5 @@ REPORT_CONTRIBUTION = ReportContribution(
         ),
     },
     sources=(count_hours,),
-    links={"hours": (N_("See the hours"), lambda _id: CommitteesRoute(hours=True))},
+    links={"hours": (N_("See the hours"), lambda _id: VolunteerHoursRoute())},
 )

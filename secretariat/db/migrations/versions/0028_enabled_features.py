@@ -14,7 +14,12 @@ depends_on = None
 _DATA = {
     "bank": ("bank_account",),
     "charters": ("pledge", "pledge_approach"),
-    "evoting": ("online_vote",),
+    "evoting": (
+        "online_vote",
+        # Votes that the statutes allow in advance can only be counted by importing them.
+        "statute_parameter WHERE name IN ('electronic_vote_allowed', 'postal_vote_allowed')"
+        " AND CAST(value AS TEXT) = 'true' AND NOT is_silent",
+    ),
     "grants": ("subsidy", "expense"),
     "invoices": ("invoice",),
     # A phone is journaled as « Téléphone 2 », at a workstation whose name ends the same way.
@@ -23,7 +28,7 @@ _DATA = {
     "press": ("press_contact", "press_release", "press_coverage"),
     "projects": ("project",),
     "related_members": ("guard_limits",),
-    "volunteering": ("hours_given", "body WHERE kind IN ('commission', 'club')"),
+    "volunteering": ("hours_given", "hour_rate", "body WHERE kind IN ('commission', 'club', 'committee')"),
 }
 
 

@@ -87,7 +87,10 @@ class DecisionEditor(RecordEditor):
             [(meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}") for meeting in meetings]
         )
         self.meeting.setEnabled(decision is None)
-        self.body.set_options([(None, _("The body of the meeting")), *((body.id, body.name) for body in committees)])
+        names = {body.id: body.name for body in committees}
+        if decision is not None and decision.body_id is not None:
+            names[decision.body_id] = decision.body
+        self.body.set_options([(None, _("The body of the meeting")), *names.items()])
         self.responsible.set_choices(people)
         meeting_id = meeting_id or (meetings[0].id if meetings else None)
         values = dict.fromkeys(self.form.fields) | {"meeting_id": meeting_id, "horizon": DecisionHorizon.SHORT}

@@ -16,7 +16,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_feed import Changes
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.rules import GOVERNING_KINDS, JOINABLE_KINDS, CommitteeKind
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules import Ballot
@@ -163,7 +163,7 @@ class ElectionSetupDialog(ModalDialog):
             boards = app.committees.committee_details(assembly_on=held_on)
             return _CandidatesData(
                 election=election,
-                committees=app.committees.committees_in_use(),
+                committees=app.committees.committees(),
                 people=app.committees.person_choices(),
                 open_seats={board.body.id: board.to_fill_count for board in boards},
             )
@@ -177,10 +177,11 @@ class ElectionSetupDialog(ModalDialog):
         is_first, self._is_shown, self._election = not self._is_shown, True, loaded.election
         election, body = loaded.election, self.form.fields["body_id"].control
         assert isinstance(body, ComboField)
+        kinds = GOVERNING_KINDS | JOINABLE_KINDS if "volunteering" in self._context.features else GOVERNING_KINDS
         options = [
             (committee.id, committee.name)
             for committee in loaded.committees
-            if committee.kind is not CommitteeKind.ASSEMBLY
+            if committee.kind in kinds or (election is not None and election.body_id == committee.id)
         ]
         missing_kinds = [
             kind
