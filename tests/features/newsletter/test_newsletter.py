@@ -265,8 +265,8 @@ def test_a_colleague_who_writes_is_named_for_five_minutes(app: Application, cloc
     add_newsletter_readers(app)
     app.service(NewsletterService).set_block(SetBlock(week=WEEK, block_id=TENDERS, is_on=False))
     with other_workstation(app) as other:
-        other.newsletter.set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour."))
-        assert {block.typed_by for block in other.newsletter.issue().blocks} == {"", "Camille Morel"}
+        other.service(NewsletterService).set_block(SetBlock(week=WEEK, block_id=GREETING, text="Bonjour."))
+        assert {block.typed_by for block in other.service(NewsletterService).issue().blocks} == {"", "Camille Morel"}
     at_work = {block.kind: block.typed_by for block in app.service(NewsletterService).issue().blocks if block.typed_by}
     assert at_work == {BlockKind.GREETING: "Basile Cordier"}
     clock.instant += timedelta(minutes=6)
