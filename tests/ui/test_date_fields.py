@@ -38,7 +38,7 @@ DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.
 # What people mean by the day of a field, whatever the program made of it.
 MEANING = {
     **dict.fromkeys(
-        ("extra.charter_signed_on", "headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
+        ("headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
         DateTense.PAST,
     ),
     **dict.fromkeys(("received_on", "answered_on"), DateTense.PAST),

@@ -19,9 +19,11 @@ from secretariat.core.routes import (
     Route,
     WindowRoute,
 )
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.commands import IssueInvoices
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import Channel
+from secretariat.features.press.service import PressService
 from secretariat.hookspecs import window as hookspecs
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to
@@ -51,8 +53,8 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "mailing_id": write_to(app, Channel.EMAIL) if kind is routes.MailingRoute else 0,
         "year": app.association.period().year,
         "payment_ids": tuple(payment.id for payment in app.dues.payments()[:1]),
-        "pledge_id": app.charters.charters()[0].id,
-        "release_id": app.press.releases()[0].id,
+        "pledge_id": app.service(ChartersService).charters()[0].id,
+        "release_id": app.service(PressService).releases()[0].id,
         "project_id": 1,
     }
     if kind is routes.SendInvoicesRoute:

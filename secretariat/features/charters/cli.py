@@ -19,7 +19,10 @@ from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:
+    from secretariat.application import Application
     from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
+    from secretariat.features.charters.service import ChartersService
+    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 
 
 def add_commands(commands: Any) -> None:
@@ -81,7 +84,7 @@ def add_commands(commands: Any) -> None:
 
 
 def _find_charter(context: CommandContext, title_or_id: str) -> CharterRow:
-    charters = context.app.charters.charters()
+    charters = _get_charters(context.app).charters()
     matches = [
         charter
         for charter in charters
@@ -141,7 +144,7 @@ def list_charters(context: CommandContext, arguments: Any) -> None:
     """Print the charters and manifestos with their signature counts."""
     from secretariat.features.charters.text import format_signature_rate
 
-    details = [context.app.charters.detail(charter.id) for charter in context.app.charters.charters()]
+    details = [_get_charters(context.app).detail(charter.id) for charter in _get_charters(context.app).charters()]
     if arguments.json:
         echo_json([_serialize_summary(detail) for detail in details])
     elif not details:
@@ -164,7 +167,9 @@ def show_charter(context: CommandContext, arguments: Any) -> None:
     """Print a charter's signatories and the version that each signed."""
     from secretariat.features.charters.text import format_edition, format_signature_rate, format_signer
 
-    detail = context.app.charters.detail(_find_charter(context, arguments.text).id, _parse_on_date(context, arguments))
+    detail = _get_charters(context.app).detail(
+        _find_charter(context, arguments.text).id, _parse_on_date(context, arguments)
+    )
     lines = detail.to_ask if arguments.to_ask else detail.lines
     if arguments.json:
         echo_json(_serialize_summary(detail) | {"lines": [_serialize_signatory(line) for line in lines]})
@@ -197,7 +202,7 @@ def _read_text(file: Path) -> str:
 
 def _echo_result(context: CommandContext, arguments: Any, pledge_id: int) -> None:
     if arguments.json:
-        echo_json(_serialize_summary(context.app.charters.detail(pledge_id)))
+        echo_json(_serialize_summary(_get_charters(context.app).detail(pledge_id)))
     else:
         echo(context.app.history(limit=1)[0].label)
 
@@ -209,7 +214,7 @@ def add_charter(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.charters.save_charter(
+        _get_charters(context.app).save_charter(
             SaveCharter(
                 title=arguments.title,
                 kind=arguments.kind,
@@ -231,7 +236,7 @@ def revise_charter(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.charters.save_charter(
+        _get_charters(context.app).save_charter(
             SaveCharter(
                 id=charter.id,
                 version=charter.version,
@@ -264,10 +269,10 @@ def record_signatures(context: CommandContext, arguments: Any) -> None:
     if len(ids) + bool(arguments.name) > 1 and has_signer_details:
         raise UserError(N_("--name, --signer and --capacity are for one signature at a time."))
     if ids and not has_signer_details:
-        app.charters.record_signatures(RecordSignatures(line_ids=ids, **common))
+        _get_charters(app).record_signatures(RecordSignatures(line_ids=ids, **common))
     else:
         party_id = ids[0] if ids else None
-        app.charters.save_signature(
+        _get_charters(app).save_signature(
             SaveSignature(
                 party_id=party_id,
                 is_person=arguments.person,
@@ -286,13 +291,13 @@ def withdraw_signature(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.charters.commands import WithdrawSignature
 
     app, charter = context.app, _find_charter(context, arguments.text)
-    lines = app.charters.detail(charter.id).lines
+    lines = _get_charters(app).detail(charter.id).lines
     ids = [line.id for line in lines if organisation_name_key(line.name) == organisation_name_key(arguments.who)]
     line_id = ids[0] if len(ids) == 1 else find_member_id(app, arguments.who)
     signature = next((line.signature for line in lines if line.id == line_id), None)
     if signature is None or signature.withdrawn_on is not None:
         raise NotFoundError(N_("“{name}” has no signature to take back."), name=arguments.who)
-    app.charters.withdraw(WithdrawSignature(id=signature.id, withdrawn_on=_parse_on_date(context, arguments)))
+    _get_charters(app).withdraw(WithdrawSignature(id=signature.id, withdrawn_on=_parse_on_date(context, arguments)))
     _echo_result(context, arguments, charter.id)
 
 
@@ -302,8 +307,10 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
     Nobody is asked twice for the same version.
     """
     app = context.app
-    letters = app.charter_documents.build_requests(_find_charter(context, arguments.text).id).without_bounced_addresses(
-        app.outbox.bounced_addresses()
+    letters = (
+        _get_documents(app)
+        .build_requests(_find_charter(context, arguments.text).id)
+        .without_bounced_addresses(app.outbox.bounced_addresses())
     )
     recipients, message = (
         [addressee for addressee in letters.addressees if addressee.exclusion_reason is None],
@@ -344,7 +351,7 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
 def print_charter_document(context: CommandContext, arguments: Any) -> None:
     """Write a charter's signatory poster, signing forms or certificates as a PDF."""
     app, charter = context.app, _find_charter(context, arguments.text)
-    documents, target = app.charter_documents, check_document_path(arguments.target, ending=".pdf")
+    documents, target = _get_documents(app), check_document_path(arguments.target, ending=".pdf")
     if arguments.action == "wall":
         documents.write_poster(charter.id, target)
     else:
@@ -356,5 +363,20 @@ def print_charter_document(context: CommandContext, arguments: Any) -> None:
 def export_signatories(context: CommandContext, arguments: Any) -> None:
     """Export a charter's signatories for the web site, as HTML, JSON or a table."""
     target = check_document_path(arguments.target)
-    context.app.charter_documents.export_for_website(_find_charter(context, arguments.text).id, target)
+    _get_documents(context.app).export_for_website(_find_charter(context, arguments.text).id, target)
     echo_saved(target, as_json=arguments.json)
+
+
+# The services are imported on first use, so that the help of the commands does not load the database.
+
+
+def _get_charters(app: Application) -> ChartersService:
+    from secretariat.features.charters.service import ChartersService
+
+    return app.service(ChartersService)
+
+
+def _get_documents(app: Application) -> CharterDocumentsService:
+    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
+
+    return app.service(CharterDocumentsService)

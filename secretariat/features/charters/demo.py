@@ -10,6 +10,7 @@ from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.association.rules import Territory
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures, SaveCharter, SaveSignature
 from secretariat.features.charters.rules import CharterKind, SigningMethod
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.meetings.demo.meetings import compute_board_dates
 
 _SEED, _MAX_MEMBERS = 40, 400
@@ -41,7 +42,7 @@ def create_demo_charters(services: Any, profile: DemoProfile, today: date) -> No
 
     Two thirds of the members sign the charter's current version; none signs before joining.
     """
-    charters, random = services.charters, Random(_SEED)
+    charters, random = services.service(ChartersService), Random(_SEED)
 
     def ago(days: int) -> date:
         return today - timedelta(days=days)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.routes import ChartersRoute, ComposerRoute, RequestSignaturesRoute, SendSignatureCertificatesRoute
 from secretariat.features.charters import FEATURE
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
@@ -17,6 +17,13 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.member_directory import (
+    MEMBER_DATE_FILTERS,
+    MEMBER_RECORD_SECTIONS,
+    MemberDateField,
+    MemberDateSource,
+    MemberRecordSection,
+)
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
@@ -26,11 +33,13 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
+    from secretariat.core.routes import Route
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
+    from secretariat.ui.widgets.inspector_items import ListEntry
 
 
 @MODELS.implement(FEATURE)
@@ -59,6 +68,30 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.charters.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+def _load_signature_dates(app: Application) -> list[MemberDateField]:
+    """Offer the latest signature of any charter, manifestos aside, then the signature of each text."""
+    from secretariat.features.charters.rules import CharterKind
+    from secretariat.features.charters.service import ChartersService
+
+    latest: dict[int, date] = {}
+    fields = [MemberDateField("charter", _("Charter signed on"), latest)]
+    for charter, dates in app.service(ChartersService).signature_dates():
+        fields.append(MemberDateField(f"charter.{charter.id}", _("Signature of “{title}”", title=charter.title), dates))
+        if charter.kind is CharterKind.CHARTER:
+            latest |= {party_id: max(day, latest.get(party_id, day)) for party_id, day in dates.items()}
+    return fields
+
+
+def _load_record_entries(app: Application, party_id: int) -> list[tuple[ListEntry, Route]]:
+    from secretariat.features.charters.ui.signatory_panels import load_record_entries
+
+    return load_record_entries(app, party_id)
+
+
+MEMBER_DATE_FILTERS.add(FEATURE, MemberDateSource("charter", _load_signature_dates))
+MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(FEATURE.title, _load_record_entries))
 
 
 def _add_commands(commands: Any) -> None:

@@ -31,6 +31,7 @@ from secretariat.features.charters.rows import (
 )
 from secretariat.features.charters.rules import (
     SIGNATURE_REQUEST_KIND,
+    SignatureStatus,
     compute_declaration_deadline,
     compute_signature_status,
     find_most_active_lobbyist,
@@ -215,6 +216,21 @@ def load_party_charters(session: Session, party_id: int, on: date) -> tuple[tupl
         for charter_id in session.scalars(select(Charter.id).order_by(Charter.id)).all()
     )
     return tuple((detail.charter, line) for detail in details for line in detail.lines)
+
+
+def load_signature_dates(session: Session, on: date) -> list[tuple[CharterRow, dict[int, date]]]:
+    """Pair each charter with the day on which each party signed its current edition, unless it withdrew since."""
+    has_outsiders = session.scalar(select(CharterSignature.id).where(CharterSignature.party_id.is_(None)).limit(1))
+    members = _load_members(session, on, None) if has_outsiders else {}  # an outsider may have joined since
+    charters = []
+    for charter in load_charters(session):
+        dates = {}
+        for key, signatures in _load_signatures(session, charter.id, members, None).items():
+            latest = next(iter(sort_signatures_as_of(signatures, on)), None)
+            if latest and compute_signature_status(latest, charter.edition.number, on) is SignatureStatus.SIGNED:
+                dates[key] = latest.signed_on
+        charters.append((charter, dates))
+    return charters
 
 
 def load_signatory_organisations(session: Session, on: date) -> tuple[SignatoryOrganisationRow, ...]:

@@ -30,6 +30,7 @@ class SigningMethod(TextChoices):
     PAPER = "paper", N_("Signed on paper")
     FORM = "form", N_("By an online form")
     MEETING = "meeting", N_("During a meeting")
+    UNKNOWN = "unknown", N_("Method not known")
 
 
 class SignatureStatus(TextChoices):

@@ -15,6 +15,7 @@ from decimal import Decimal, InvalidOperation
 from functools import partial
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date
@@ -24,6 +25,7 @@ from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.hookspecs.member_directory import MEMBER_DATE_FILTERS, MemberDateField
 
 ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
 GROUP, SEARCH = "group", "search"
@@ -106,7 +108,25 @@ def find_missing_member_fields(row: MemberRow) -> tuple[str, ...]:
     return tuple(name for name, is_lacking in lacks.items() if is_lacking)
 
 
-def build_filter_fields(extra_fields: Sequence[ExtraField]) -> dict[str, MemberFilterField]:
+def load_date_fields(app: Application) -> tuple[MemberDateField, ...]:
+    """Load the date fields of other features.
+
+    Those of a feature that is off are kept if a saved list uses them, so that the list keeps its members.
+    """
+    offered = MEMBER_DATE_FILTERS.enabled(app.enabled_features)
+    used_keys = {criterion.field for saved_list in app.members.saved_lists() for criterion in saved_list.criteria}
+    return tuple(
+        date_field
+        for source in MEMBER_DATE_FILTERS.all()
+        if source in offered or any(key.startswith(source.key_prefix) for key in used_keys)
+        for date_field in source.load(app)
+        if source in offered or date_field.key in used_keys
+    )
+
+
+def build_filter_fields(
+    extra_fields: Sequence[ExtraField], date_fields: Sequence[MemberDateField] = ()
+) -> dict[str, MemberFilterField]:
     """Return all filterable member fields by key, the most used first and custom fields last."""
     get = operator.attrgetter
     fields = [
@@ -140,6 +160,10 @@ def build_filter_fields(extra_fields: Sequence[ExtraField]) -> dict[str, MemberF
                 getters[name],
             )
         )
+    fields += [
+        MemberFilterField(date_field.key, date_field.title, FilterFieldType.DAY, partial(_get_date, date_field))
+        for date_field in date_fields
+    ]
     for field in extra_fields:
         fields.append(
             MemberFilterField(
@@ -299,6 +323,10 @@ def _matches_any(tests: Sequence[MemberPredicate], row: MemberRow) -> bool:
 
 def _get_other_value(index: int, row: MemberRow) -> Any:
     return row.others[index]
+
+
+def _get_date(date_field: MemberDateField, row: MemberRow) -> date | None:
+    return date_field.dates.get(row.id)
 
 
 def _get_custom_value(name: str, row: MemberRow) -> Any:

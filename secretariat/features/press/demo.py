@@ -14,6 +14,8 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.features.press.rows import ReleaseDefaults
 from secretariat.features.press.rules import ContactKind
+from secretariat.features.press.service import PressService
+from secretariat.features.press.service.release_documents import PressDocumentsService
 
 _RELEASE_AGE = 45  # days ago
 _PEOPLE = (
@@ -57,7 +59,7 @@ def create_earlier_coverage(services: Any, profile: DemoProfile, today: date) ->
     media = _MEDIA[profile.territory is Territory.METROPOLE]
     for year in (compute_report_year(today) - 1, compute_report_year(today)):
         for month, rank, *titles in _EARLIER_COVERAGE:
-            services.press.save_coverage(
+            services.service(PressService).save_coverage(
                 SavePressCoverage(
                     medium=media[rank][0],
                     title=titles[year % 2],
@@ -71,7 +73,7 @@ def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_fu
 
     Only the full demo includes key figures and a sent release.
     """
-    press, media = services.press, _MEDIA[profile.territory is Territory.METROPOLE]
+    press, media = services.service(PressService), _MEDIA[profile.territory is Territory.METROPOLE]
     sent_on, store = today - timedelta(days=_RELEASE_AGE), services.store
     original_clock, store.clock = store.clock, FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
     try:
@@ -100,7 +102,7 @@ def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_fu
             )
         )
     start = (
-        services.press_documents.build_release_defaults()
+        services.service(PressDocumentsService).build_release_defaults()
         if is_full_demo
         else ReleaseDefaults(figures="", about=f"{profile.tagline}.", contact="")
     )
@@ -134,9 +136,11 @@ def _build_release(start: ReleaseDefaults, profile: DemoProfile, on: date) -> Sa
 def _send_release(services: Any, profile: DemoProfile, on: date) -> int:
     """Create a release with the figures of its date, record it as sent, and return its id."""
     release_id = int(
-        services.press.save_release(_build_release(services.press_documents.build_release_defaults(), profile, on))
+        services.service(PressService).save_release(
+            _build_release(services.service(PressDocumentsService).build_release_defaults(), profile, on)
+        )
     )
-    letters = services.press_documents.build_letters(release_id)
+    letters = services.service(PressDocumentsService).build_letters(release_id)
     channels = {
         addressee.party_id: (addressee.channel,)
         for addressee in letters.addressees

@@ -14,7 +14,7 @@ from secretariat.ui.widgets.table_column import ColumnKind, TableColumn
 R = TypeVar("R")
 
 
-class ColumnOptions(TypedDict, total=False):
+class ColumnOptions(TypedDict, Generic[R], total=False):
     """Hold the appearance of a column; see ``TableColumn``."""
 
     kind: ColumnKind
@@ -23,25 +23,36 @@ class ColumnOptions(TypedDict, total=False):
     stretch: int
     is_brief: bool
     is_hidden: bool
+    sort: Callable[[R], object]
+    tip: Callable[[R], str]
 
 
 class Columns(list[TableColumn], Generic[R]):
     """Collect the columns of a list of ``R``. Each has a unique key, a title and a function that reads a row."""
 
-    def add_text(self, key: str, title: str, text: Callable[[R], str], **options: Unpack[ColumnOptions]) -> None:
+    def add_text(self, key: str, title: str, text: Callable[[R], str], **options: Unpack[ColumnOptions[R]]) -> None:
         self.append(TableColumn(key=key, title=lambda: title, text=text, **options))
 
-    def add_name(self, key: str, title: str, text: Callable[[R], str], **options: Unpack[ColumnOptions]) -> None:
+    def add_name(self, key: str, title: str, text: Callable[[R], str], **options: Unpack[ColumnOptions[R]]) -> None:
         """Add the column that identifies a row: in bold, wide, and kept in a narrow window."""
-        defaults = ColumnOptions(kind="strong", width=260, min_width=160, stretch=4, is_brief=True)
+        defaults = ColumnOptions[R](kind="strong", width=260, min_width=160, stretch=4, is_brief=True)
         self.add_text(key, title, text, **(defaults | options))
 
-    def add_date(self, key: str, title: str, day: Callable[[R], date | None], **options: Unpack[ColumnOptions]) -> None:
+    def add_date(
+        self,
+        key: str,
+        title: str,
+        day: Callable[[R], date | None],
+        text: Callable[[R], str] | None = None,
+        **options: Unpack[ColumnOptions[R]],
+    ) -> None:
+        """Add a column that sorts and exports ``day``. It shows ``text``, or the short date."""
+
         def format_day(row: R) -> str:
             return format_short_date(value) if (value := day(row)) else NOTHING
 
         options.setdefault("width", 108)
-        self.append(TableColumn(key=key, title=lambda: title, text=format_day, value=day, **options))
+        self.append(TableColumn(key=key, title=lambda: title, text=text or format_day, value=day, **options))
 
     def add_number(
         self,
@@ -49,7 +60,7 @@ class Columns(list[TableColumn], Generic[R]):
         title: str,
         number: Callable[[R], int | Decimal | None],
         text: Callable[[R], str] | None = None,
-        **options: Unpack[ColumnOptions],
+        **options: Unpack[ColumnOptions[R]],
     ) -> None:
         """Add a column that sorts and exports ``number``. It shows ``text``, or the number with a dash for zero."""
         options.setdefault("kind", "number")

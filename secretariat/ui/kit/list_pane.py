@@ -64,7 +64,7 @@ class ListPane(ListWithSidePanel):
         *,
         hint: str = "",
         then: Callable[[T], object] = lambda _result: None,
-    ) -> SideForm:
+    ) -> None:
         """Show a form in the panel. ``save`` runs in a worker thread; ``then`` receives its result."""
         form.set_values({})  # a draft holds what differs from the values shown now
         panel = SideForm(
@@ -76,6 +76,12 @@ class ListPane(ListWithSidePanel):
             drafts=self._context.drafts,
             draft_name=form.draft_name,
         )
+        self.show_form(panel, save, then)
+
+    def show_form(
+        self, panel: SideForm, save: Callable[[C], T], then: Callable[[T], object] = lambda _result: None
+    ) -> None:
+        """Show a side form built by hand; otherwise as ``edit_beside``."""
 
         def on_saved(result: T) -> None:
             panel.discard()
@@ -85,10 +91,9 @@ class ListPane(ListWithSidePanel):
         panel.closed.connect(self.close_form)
         panel.recorded.connect(
             lambda command: submit_form_command(
-                self._context, form, command, save, on_done=on_saved, on_refused=panel.show_error, owner=panel
+                self._context, panel.form, command, save, on_done=on_saved, on_refused=panel.show_error, owner=panel
             )
         )
-        return panel
 
     def close_form(self) -> None:
         """Close the form, keeping its draft, and return to the list."""

@@ -17,6 +17,8 @@ from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures, WithdrawSignature
 from secretariat.features.charters.rows import SignatoryLine
 from secretariat.features.charters.rules import CharterKind, SignatureStatus
+from secretariat.features.charters.service import ChartersService
+from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.charters.text import format_signature_rate
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddMember, NewMemberData
@@ -36,7 +38,7 @@ def plain(text: str) -> str:
 
 
 def lines(app: Application, pledge_id: int, on: date | None = None) -> dict[str, SignatoryLine]:
-    return {line.name: line for line in app.charters.detail(pledge_id, on).lines}
+    return {line.name: line for line in app.service(ChartersService).detail(pledge_id, on).lines}
 
 
 def printed(make: Callable[..., object], pledge_id: int, *more: Any) -> str:
@@ -56,39 +58,43 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
         ]
     )
     charter = write(app)
-    ids = tuple(line.id for line in app.charters.detail(charter).lines)
-    app.charters.record_signatures(
+    ids = tuple(line.id for line in app.service(ChartersService).detail(charter).lines)
+    app.service(ChartersService).record_signatures(
         RecordSignatures(pledge_id=charter, line_ids=ids[:150], signed_on=FIRST, is_public=True)
     )
     write(app, charter)
-    assert len(app.charters.detail(charter).to_ask) == 184
+    assert len(app.service(ChartersService).detail(charter).to_ask) == 184
     assert (
-        app.charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids[40:161], signed_on=TODAY))
+        app.service(ChartersService).record_signatures(
+            RecordSignatures(pledge_id=charter, line_ids=ids[40:161], signed_on=TODAY)
+        )
         == 121
     )
 
-    detail = app.charters.detail(charter)
+    detail = app.service(ChartersService).detail(charter)
     assert plain(format_signature_rate(detail)) == "121 signataires sur 184 (65,8 %)"
     signed = [[signature.number for signature in line.signatures] for line in detail.lines]
     assert signed == [[1]] * 40 + [[2, 1]] * 110 + [[2]] * 11 + [[]] * 23
     assert [line.id for line in detail.to_ask] == [*ids[:40], *ids[161:]]
 
-    letters = app.charter_documents.build_requests(charter)
+    letters = app.service(CharterDocumentsService).build_requests(charter)
     chosen = {
         addressee.party_id: (addressee.channel,)
         for addressee in letters.addressees
         if addressee.exclusion_reason is None
     }
     mailing = queue_mailing(app, letters, chosen, enclosures=["sheet"], held_s=0)
-    assert not any(line.asked_on for line in app.charters.detail(charter).lines), "written is not sent"
-    assert {line.id for line in app.charters.detail(charter).lines if line.has_pending_request} == chosen.keys()
+    assert not any(line.asked_on for line in app.service(ChartersService).detail(charter).lines), "written is not sent"
+    assert {
+        line.id for line in app.service(ChartersService).detail(charter).lines if line.has_pending_request
+    } == chosen.keys()
     app.outbox.mark_sent(mailing)
-    assert not any(line.has_pending_request for line in app.charters.detail(charter).lines)
+    assert not any(line.has_pending_request for line in app.service(ChartersService).detail(charter).lines)
     sent = {row.party_id: row for row in app.outbox.messages(mailing)}
     assert (
         sent.keys()
         == {*ids[:40], *ids[161:]}
-        == {line.id for line in app.charters.detail(charter).lines if line.asked_on}
+        == {line.id for line in app.service(ChartersService).detail(charter).lines if line.asked_on}
     )
     again, first, posted = (app.outbox.message_content(sent[party_id].id) for party_id in (ids[0], ids[-1], ids[2]))
     assert "Le 10 janvier 2026, vous avez signé la version 1" in plain(again.text)
@@ -98,9 +104,10 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
     assert f"{PAPER} s’engage" in printed(
         lambda _id, page: letters.write_pages(page, letters.addressees[2:3], ["sheet"]), 0
     )
-    assert all(addressee.exclusion_reason for addressee in app.charter_documents.build_requests(charter).addressees), (
-        "nobody is asked twice"
-    )
+    assert all(
+        addressee.exclusion_reason
+        for addressee in app.service(CharterDocumentsService).build_requests(charter).addressees
+    ), "nobody is asked twice"
 
 
 def test_a_correction_is_no_version_and_a_version_is_undone_in_one_step(app: Application) -> None:
@@ -108,11 +115,13 @@ def test_a_correction_is_no_version_and_a_version_is_undone_in_one_step(app: App
     ids, charter = add_newsletter_readers(app), write(app)
     sign(app, charter, ids[WOMAN])
     write(app, charter, text="Nous payons à l’heure.", dated_on=FIRST, is_correction=True)
-    assert [edition.text for edition in app.charters.charters()[0].editions] == ["Nous payons à l’heure."]
+    assert [edition.text for edition in app.service(ChartersService).charters()[0].editions] == [
+        "Nous payons à l’heure."
+    ]
     assert lines(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
     write(app, charter, dated_on=TODAY)
     assert lines(app, charter)[WOMAN].commitment is SignatureStatus.OUTDATED
-    assert "à l’heure" in printed(app.charter_documents.write_signing_forms, charter, (), 1)
+    assert "à l’heure" in printed(app.service(CharterDocumentsService).write_signing_forms, charter, (), 1)
     app.undo()
     assert lines(app, charter)[WOMAN].commitment is SignatureStatus.SIGNED
 
@@ -120,7 +129,7 @@ def test_a_correction_is_no_version_and_a_version_is_undone_in_one_step(app: App
 def test_two_seats_do_not_make_the_same_version_twice(app: Application) -> None:
     add_newsletter_readers(app)
     charter = write(app)
-    seen = app.charters.charters()[0].version
+    seen = app.service(ChartersService).charters()[0].version
     with other_workstation(app) as colleague:
         write(colleague, charter)
     with pytest.raises(StaleRecordError):
@@ -134,36 +143,39 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
     resign_member(app, ids[MAN], date(2026, 12, 1))
     write(app, charter)
     days = (date(2025, 12, 31), date(2026, 6, 1), date(2026, 10, 1), date(2026, 12, 31), SECOND)
-    assert [[signatory.name for signatory in app.charters.signatories(on)] for on in days] == [
+    assert [[signatory.name for signatory in app.service(ChartersService).signatories(on)] for on in days] == [
         [],
         [WOMAN],
         [WOMAN, MAN],
         [WOMAN],
         [],
     ]
-    assert MAN not in [line.name for line in app.charters.detail(charter).to_ask]
+    assert MAN not in [line.name for line in app.service(ChartersService).detail(charter).to_ask]
 
 
 def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: Application) -> None:
     ids, charter = add_newsletter_readers(app), write(app)
-    app.charters.withdraw(
+    app.service(ChartersService).withdraw(
         WithdrawSignature(id=sign(app, charter, ids[WOMAN], is_public=True), withdrawn_on=date(2027, 3, 1))
     )
     line = lines(app, charter)[WOMAN]
     assert (line.commitment, line.is_published, line.is_to_ask) == (SignatureStatus.WITHDRAWN, False, False)
     with pytest.raises(ValidationError, match="plus ancienne"):
-        app.charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND))
+        app.service(ChartersService).record_signatures(
+            RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND)
+        )
     with pytest.raises(ValidationError, match="donnée après"):
         sign(app, charter, ids[WOMAN], id=line.signatures[0].id, signed_on=TODAY)
     sign(app, charter, ids[WOMAN], signed_on=TODAY)
-    assert [(line.commitment, len(line.signatures)) for _text, line in app.charters.party_charters(ids[WOMAN])] == [
-        ("signed", 2)
-    ]
+    assert [
+        (line.commitment, len(line.signatures))
+        for _text, line in app.service(ChartersService).party_charters(ids[WOMAN])
+    ] == [("signed", 2)]
 
 
 def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Application) -> None:
     ids, charter = add_newsletter_readers(app), write(app)
-    kept, later, charters = sign(app, charter, ids[WOMAN]), TODAY + timedelta(days=1), app.charters
+    kept, later, charters = sign(app, charter, ids[WOMAN]), TODAY + timedelta(days=1), app.service(ChartersService)
     together = {"pledge_id": charter, "signed_on": TODAY}
     wrong: list[tuple[str, str, Callable[[], object]]] = [
         ("title", "titre", lambda: write(app, title=" ")),
@@ -198,9 +210,17 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
             lambda: charters.record_signatures(RecordSignatures(line_ids=(ids[MAN], ids[CANDIDATE]), **together)),
         ),
         ("", "elle reste", lambda: charters.remove_edition(charter)),
-        ("", "Aucun signataire", lambda: app.charter_documents.write_poster(charter, io.BytesIO())),
-        ("", "notez d’abord", lambda: app.charter_documents.write_certificates(charter, io.BytesIO(), [ids[MAN]])),
-        ("", "se termine par", lambda: app.charter_documents.export_for_website(charter, Path("liste.exe"))),
+        ("", "Aucun signataire", lambda: app.service(CharterDocumentsService).write_poster(charter, io.BytesIO())),
+        (
+            "",
+            "notez d’abord",
+            lambda: app.service(CharterDocumentsService).write_certificates(charter, io.BytesIO(), [ids[MAN]]),
+        ),
+        (
+            "",
+            "se termine par",
+            lambda: app.service(CharterDocumentsService).export_for_website(charter, Path("liste.exe")),
+        ),
     ]
     before = app.history(limit=1)
     for field, message, do in wrong:
@@ -213,10 +233,10 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
 def test_a_version_that_nobody_signed_is_removed_and_the_last_one_with_its_text(app: Application) -> None:
     add_newsletter_readers(app)
     charter = write(app, write(app))
-    app.charters.remove_edition(charter)
-    assert app.charters.charters()[0].edition.number == 1
-    app.charters.remove_edition(charter)
-    assert app.charters.charters() == ()
+    app.service(ChartersService).remove_edition(charter)
+    assert app.service(ChartersService).charters()[0].edition.number == 1
+    app.service(ChartersService).remove_edition(charter)
+    assert app.service(ChartersService).charters() == ()
 
 
 def test_others_sign_a_manifesto_are_asked_again_and_are_one_with_the_member_that_they_become(app: Application) -> None:
@@ -224,15 +244,21 @@ def test_others_sign_a_manifesto_are_asked_again_and_are_one_with_the_member_tha
     manifesto = write(app, kind=CharterKind.MANIFESTO)
     sign(app, manifesto, name="Club du Port", email="bureau@port.example", signer="Maëlle Roche")
     write(app, manifesto, kind=CharterKind.MANIFESTO)
-    letters = app.charter_documents.build_requests(manifesto)
+    letters = app.service(CharterDocumentsService).build_requests(manifesto)
     club = next(addressee for addressee in letters.addressees if addressee.name == "Club du Port")
     text = str(letters.build_letter(club, by_email=True).parts)
     assert (club.email, "vous avez signé" in text, "adhérent" in text) == ("bureau@port.example", True, False)
-    app.charters.record_signatures(RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY))
-    assert plain(format_signature_rate(app.charters.detail(manifesto))) == "1 signataire (adhérents : 0)"
+    app.service(ChartersService).record_signatures(
+        RecordSignatures(pledge_id=manifesto, line_ids=(club.party_id,), signed_on=TODAY)
+    )
+    assert (
+        plain(format_signature_rate(app.service(ChartersService).detail(manifesto))) == "1 signataire (adhérents : 0)"
+    )
     joined = app.members.add_member(AddMember(category_id=1, name="Club du Port SAS"))
-    assert [(line.id, len(line.signatures)) for line in app.charters.detail(manifesto).signatories] == [(joined, 2)]
-    assert app.charters.party_charters(joined)[0][1].is_signatory
+    assert [(line.id, len(line.signatures)) for line in app.service(ChartersService).detail(manifesto).signatories] == [
+        (joined, 2)
+    ]
+    assert app.service(ChartersService).party_charters(joined)[0][1].is_signatory
 
 
 def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: Application, tmp_path: Path) -> None:
@@ -244,10 +270,13 @@ def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: 
         sign(app, manifesto, **her)
     assert "opinion" in str(refused.value.errors["has_consented"])
     (proof := tmp_path / "feuille.txt").write_text("Signé : Ysaline Quervel", encoding="utf-8")
-    app.charters.attach_proof(sign(app, manifesto, **her, has_consented=True), proof)
-    (line,) = app.charters.detail(manifesto).signatories
-    assert app.charters.load_attachment(line.signatures[0].digest or "") == ("feuille.txt", proof.read_bytes())
-    assert app.charters.signatories(TODAY) == (), "the report counts organisations"
+    app.service(ChartersService).attach_proof(sign(app, manifesto, **her, has_consented=True), proof)
+    (line,) = app.service(ChartersService).detail(manifesto).signatories
+    assert app.service(ChartersService).load_attachment(line.signatures[0].digest or "") == (
+        "feuille.txt",
+        proof.read_bytes(),
+    )
+    assert app.service(ChartersService).signatories(TODAY) == (), "the report counts organisations"
     assert find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
     app.anonymise([find_person(app, "Ysaline Quervel").id])
     assert not find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
@@ -260,10 +289,10 @@ def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) ->
     sign(app, text, ids[MAN], signer="Hugo Odin", is_public=True)
     sign(app, text, ids[PAPER], signer="Paul Orme")
     sign(app, text, name="SARL Brume <script>", email="secret@brume.example", is_public=True)
-    outputs = {"wall": printed(app.charter_documents.write_poster, text)}
+    outputs = {"wall": printed(app.service(CharterDocumentsService).write_poster, text)}
     for ending in ("html", "json", "csv"):
         file = tmp_path / f"site.{ending}"
-        assert app.charter_documents.export_for_website(text, file) == 3
+        assert app.service(CharterDocumentsService).export_for_website(text, file) == 3
         outputs[ending] = plain(file.read_text(encoding="utf-8-sig"))
     for output in outputs.values():
         assert (
@@ -275,7 +304,7 @@ def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) ->
     assert all(
         phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "n’est pas nommé")
     )
-    certificate_text = printed(app.charter_documents.write_certificates, text, [ids[WOMAN]])
+    certificate_text = printed(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text
     assert "donnée par Claire Aubert, gérante" in certificate_text
 
@@ -285,9 +314,11 @@ def test_a_long_wall_loses_no_name(app: Application) -> None:
     names = [f"Compagnie {rank:03} {'des ateliers réunis ' * (rank % 3)}".strip() for rank in range(400)]
     app.members.add_members_in_bulk([NewMemberData(category_id=1, name=name) for name in names])
     charter = write(app)
-    ids = tuple(line.id for line in app.charters.detail(charter).lines)
-    app.charters.record_signatures(RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True))
-    wall = printed(app.charter_documents.write_poster, charter)
+    ids = tuple(line.id for line in app.service(ChartersService).detail(charter).lines)
+    app.service(ChartersService).record_signatures(
+        RecordSignatures(pledge_id=charter, line_ids=ids, signed_on=TODAY, is_public=True)
+    )
+    wall = printed(app.service(CharterDocumentsService).write_poster, charter)
     assert [wall.count(name[:13]) for name in names] == [1] * 400
 
 
@@ -296,14 +327,14 @@ def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(a
     add_newsletter_readers(app)
     manifesto, seen = write(app, kind=CharterKind.MANIFESTO), []
     for rank in range(11):
-        last = app.charters.record_approach(
+        last = app.service(ChartersService).record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=TODAY, made_by="Léa", official=str(rank))
         )
-        seen.append(((lobbying := app.charters.lobbying()).is_near_limit, lobbying.is_over_limit))
+        seen.append(((lobbying := app.service(ChartersService).lobbying()).is_near_limit, lobbying.is_over_limit))
     assert seen == [(False, False)] * 7 + [(True, False)] * 3 + [(True, True)]
     assert lobbying.declare_by == date(2028, 3, 31)
-    app.charters.remove_approach(last)
-    assert not app.charters.lobbying().is_over_limit
+    app.service(ChartersService).remove_approach(last)
+    assert not app.service(ChartersService).lobbying().is_over_limit
 
 
 def test_a_leave_that_was_taken_back_in_the_record_ends_the_publication(app: Application) -> None:
@@ -313,7 +344,7 @@ def test_a_leave_that_was_taken_back_in_the_record_ends_the_publication(app: App
         for name, day in ((WOMAN, TODAY), (MAN, FIRST)):
             unit.session.execute(delete(Consent).filter_by(party_id=ids[name], purpose=Purpose.PUBLICATION))
             unit.add(Consent(party_id=ids[name], purpose=Purpose.PUBLICATION, given_on=FIRST, withdrawn_on=day))
-    detail = app.charters.detail(text)
+    detail = app.service(ChartersService).detail(text)
     assert ([line.name for line in detail.published], len(detail.signatories)) == ([MAN], 2)
     with pytest.raises(ValidationError) as refused:
         sign(app, text, ids[WOMAN], id=early, is_public=True)

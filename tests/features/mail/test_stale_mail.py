@@ -14,6 +14,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
 from secretariat.db.change_feed import Changes
 from secretariat.features.charters.commands import WithdrawSignature
+from secretariat.features.charters.service import ChartersService
+from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.mail.correspondence import Correspondence
@@ -26,6 +28,7 @@ from secretariat.features.members.commands import ChangeState, EditMember, SetHe
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.newsletter.service import NewsletterService
+from secretariat.features.press.service.release_documents import PressDocumentsService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
 from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter
@@ -249,7 +252,7 @@ def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]
 @pytest.mark.usefixtures("post")
 def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
     first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
-    charter, ask = charters.write(app), app.charter_documents.build_requests
+    charter, ask = charters.write(app), app.service(CharterDocumentsService).build_requests
     assert held(app, ask(charter), lambda: charters.write(app, charter)) == [StaleReason.TEXT] * 2
     assert held(app, ask(charter), lambda: charters.sign(app, charter, first)) == ["", StaleReason.ANSWERED]
 
@@ -263,8 +266,8 @@ def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> N
     charters.sign(app, charter, first)
     gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
     back = WithdrawSignature(id=gone, withdrawn_on=app.today)
-    text = app.charter_documents.build_certificates(charter)
-    assert held(app, text, lambda: app.charters.withdraw(back)) == ["", "", StaleReason.SIGNATURE]
+    text = app.service(CharterDocumentsService).build_certificates(charter)
+    assert held(app, text, lambda: app.service(ChartersService).withdraw(back)) == ["", "", StaleReason.SIGNATURE]
 
 
 @pytest.mark.usefixtures("post")
@@ -272,7 +275,7 @@ def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> N
 def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, changes: dict[str, bool]) -> None:
     newsletter_sample.add_newsletter_readers(app)
     first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
-    release_id, letters = press.release(app), app.press_documents.build_letters
+    release_id, letters = press.release(app), app.service(PressDocumentsService).build_letters
     embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
     assert (
         held(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo)) == [StaleReason.TEXT] * 2

@@ -199,7 +199,7 @@ def test_lines_that_a_filter_hides_are_left_out_and_told(app: Application, tmp_p
 def test_the_charter_s_date_comes_in_and_goes_out_under_its_title(app: Application, tmp_path: Path) -> None:
     """IMPORT-22"""
     _imported(app, tmp_path, ("Société", "Charte signée le"), ("Alpha", "01/03/2026"))
-    assert _only(app, "Alpha").extra == {"charter_signed_on": "2026-03-01"}
+    assert _only(app, "Alpha").extra == {"Charte signée le": "01/03/2026"}
     app.overview.export_members(tmp_path / "fiches.csv")
     headers, line = (tmp_path / "fiches.csv").read_text("utf-8-sig").splitlines()
     assert dict(zip(headers.split(";"), line.split(";"), strict=True))["Champ\u00a0: Charte signée le"] == "01/03/2026"

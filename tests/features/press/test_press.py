@@ -14,6 +14,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press.commands import SavePressCoverage
+from secretariat.features.press.service import PressService
+from secretariat.features.press.service.release_documents import PressDocumentsService
 from secretariat.features.press.text import format_coverage_counts
 from tests.helpers.backdating import on_day
 from tests.helpers.services.clock import NOON
@@ -30,13 +32,13 @@ def plain(text: str) -> str:
 
 
 def article(app: Application, medium: str = "Écho", **overrides: Any) -> int:
-    return app.press.save_coverage(
+    return app.service(PressService).save_coverage(
         SavePressCoverage(medium=medium, **{"title": "Un test", "published_on": TODAY} | overrides)
     )
 
 
 def send(app: Application, release_id: int) -> int:
-    letters = app.press_documents.build_letters(release_id)
+    letters = app.service(PressDocumentsService).build_letters(release_id)
     chosen = {
         addressee.party_id: (addressee.channel,)
         for addressee in letters.addressees
@@ -49,11 +51,11 @@ def test_a_release_has_todays_figures_and_about_it_those_of_the_last_frozen_repo
     """NET-73"""
     with on_day(app, date(2026, 12, 1)):
         add_newsletter_readers(app, recently=date(2027, 5, 20))
-    start = app.press_documents.build_release_defaults()
+    start = app.service(PressDocumentsService).build_release_defaults()
     assert plain(start.figures).startswith("Au 1er juin 2027, l’association Arvenne Numérique représente 3 adhérents")
     assert start.about == start.figures, "there is no report yet"
     app.reports.freeze(2026)
-    later = app.press_documents.build_release_defaults()
+    later = app.service(PressDocumentsService).build_release_defaults()
     assert later.figures == start.figures
     assert plain(later.about).startswith("Au 31 décembre 2026, l’association Arvenne Numérique représentait 2 adh")
 
@@ -72,14 +74,14 @@ def test_before_its_embargo_a_release_goes_only_to_who_accepted_and_never_to_who
         text="Un <b>texte</b> {{ 7*7 }}",
         contact="Camille, 06 39 98 00 01",
     )
-    listed = app.press_documents.build_letters(release_id).addressees
+    listed = app.service(PressDocumentsService).build_letters(release_id).addressees
     assert [(not addressee.exclusion_reason, addressee.may_be_included) for addressee in listed] == [
         (True, True),
         *[(False, False)] * 2,
         (False, True),
     ]
     mailing = send(app, release_id)
-    assert [(row.sent, row.waiting) for row in app.press.releases()] == [(0, 1)]
+    assert [(row.sent, row.waiting) for row in app.service(PressService).releases()] == [(0, 1)]
     app.outbox.mark_sent(mailing)
     (message,) = (app.outbox.message_content(row.id) for row in app.outbox.messages(mailing))
     assert plain(message.subject) == "Sous embargo : Quarante entreprises testent"
@@ -94,9 +96,9 @@ def test_before_its_embargo_a_release_goes_only_to_who_accepted_and_never_to_who
     app.store.clock = FixedClock(NOON + timedelta(days=1))
     (message,) = (app.outbox.message_content(row.id) for row in app.outbox.messages(send(app, release_id)))
     assert (message.address, "embargo" in message.text + message.subject) == ("desk@brise.example", False)
-    assert [(row.sent, row.sent_on) for row in app.press.releases()] == [(1, TODAY)]
+    assert [(row.sent, row.sent_on) for row in app.service(PressService).releases()] == [(1, TODAY)]
     with pytest.raises(UserError, match="il reste"):
-        app.press.remove_release(release_id)
+        app.service(PressService).remove_release(release_id)
 
 
 def test_a_quotation_waits_for_its_author(app: Application) -> None:
@@ -104,10 +106,10 @@ def test_a_quotation_waits_for_its_author(app: Application) -> None:
     add_newsletter_readers(app)
     quote_fields = {"quote": "« C’est utile. »", "quoted": "Léa Ursin"}
     release_id = release(app, **quote_fields)
-    assert "citation" in app.press_documents.build_letters(release_id).obstacle
+    assert "citation" in app.service(PressDocumentsService).build_letters(release_id).obstacle
     release(app, id=release_id, is_quote_approved=True, **quote_fields)
-    assert not app.press_documents.build_letters(release_id).obstacle
-    assert app.press_documents.write_release(release_id, page := io.BytesIO()) == 1
+    assert not app.service(PressDocumentsService).build_letters(release_id).obstacle
+    assert app.service(PressDocumentsService).write_release(release_id, page := io.BytesIO()) == 1
     assert plain(text_of(page)).count("«") == 1
 
 
@@ -120,20 +122,26 @@ def test_one_link_is_one_article_and_a_dispatch_in_three_papers_is_three(app: Ap
     with pytest.raises(ValidationError) as refused:
         article(app, link="https://aube.example/test?utm_source=lettre")
     assert "déjà noté" in str(refused.value.errors["link"])
-    assert plain(format_coverage_counts(app.press.coverage())) == "3 retombées · 1 dépêche"
-    assert (app.press.releases()[0].coverage, app.press.coverage(date(2026, 1, 1), date(2026, 12, 31))) == (3, ())
-    app.press.remove_release(release_id)
-    assert [article.release_id for article in app.press.coverage()] == [None] * 3
+    assert plain(format_coverage_counts(app.service(PressService).coverage())) == "3 retombées · 1 dépêche"
+    assert (
+        app.service(PressService).releases()[0].coverage,
+        app.service(PressService).coverage(date(2026, 1, 1), date(2026, 12, 31)),
+    ) == (3, ())
+    app.service(PressService).remove_release(release_id)
+    assert [article.release_id for article in app.service(PressService).coverage()] == [None] * 3
 
 
 def test_an_article_of_his_keeps_a_contact(app: Application) -> None:
     add_newsletter_readers(app)
     contact(app, "Aube", name="Noémie Varlet", heard_on=date(2023, 1, 1))
-    assert app.press.contacts()[0].is_stale
+    assert app.service(PressService).contacts()[0].is_stale
     written = article(app, author="noemie varlet")
-    assert (app.press.contacts()[0].is_stale, app.press.contacts()[0].last_on) == (False, TODAY)
-    app.press.remove_coverage(written)
-    assert app.press.contacts()[0].is_stale
+    assert (app.service(PressService).contacts()[0].is_stale, app.service(PressService).contacts()[0].last_on) == (
+        False,
+        TODAY,
+    )
+    app.service(PressService).remove_coverage(written)
+    assert app.service(PressService).contacts()[0].is_stale
 
 
 def test_what_is_wrong_is_refused_where_it_was_typed(app: Application) -> None:
@@ -171,9 +179,9 @@ def test_a_journalist_is_among_the_people_whose_data_can_be_erased(app: Applicat
     contact_id = contact(app, "Aube", name="Noémie Varlet", email="nv@aube.example")
     app.outbox.mark_sent(send(app, release(app)))
     if is_deleted:
-        app.press.remove_contact(contact_id)
+        app.service(PressService).remove_contact(contact_id)
     assert find_values_in_tables(app, ("Varlet", "nv@aube"))
     app.anonymise([find_person(app, "Noémie Varlet").id])
     assert not find_values_in_tables(app, ("Varlet", "nv@aube"))
-    assert app.press.contacts() == ()
+    assert app.service(PressService).contacts() == ()
     assert not [person for person in app.privacy.people() if person.other_rows]

@@ -7,6 +7,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.charters.commands import SaveCharter, SaveSignature
+from secretariat.features.charters.service import ChartersService
 
 FIRST, SECOND, TODAY = date(2026, 1, 10), date(2027, 1, 15), date(2027, 6, 1)
 
@@ -14,10 +15,10 @@ FIRST, SECOND, TODAY = date(2026, 1, 10), date(2027, 1, 15), date(2027, 6, 1)
 def write(app: Application, pledge_id: int | None = None, **overrides: Any) -> int:
     usual = {"title": "Charte", "text": "Nous payons à temps.", "dated_on": FIRST}
     usual |= {"text": "Nous payons à temps.\nNous réparons.", "dated_on": SECOND} if pledge_id else {}
-    return app.charters.save_charter(SaveCharter(id=pledge_id, **usual | overrides))
+    return app.service(ChartersService).save_charter(SaveCharter(id=pledge_id, **usual | overrides))
 
 
 def sign(app: Application, pledge_id: int, party_id: int | None = None, **overrides: Any) -> int:
-    return app.charters.save_signature(
+    return app.service(ChartersService).save_signature(
         SaveSignature(pledge_id=pledge_id, party_id=party_id, **{"signed_on": SECOND} | overrides)
     )

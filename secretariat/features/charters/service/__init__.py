@@ -58,6 +58,11 @@ class ChartersService(BaseService):
         with self._store.read() as unit:
             return queries.load_party_charters(unit.session, party_id, self._today(unit))
 
+    def signature_dates(self) -> list[tuple[CharterRow, dict[int, date]]]:
+        """Pair each charter with the dates of its valid signatures, by party id."""
+        with self._store.read() as unit:
+            return queries.load_signature_dates(unit.session, self._today(unit))
+
     def lobbying(self) -> LobbyingSummary:
         """Return the approaches to officials, with the count over the last twelve months."""
         with self._store.read() as unit:

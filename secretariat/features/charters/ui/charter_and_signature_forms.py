@@ -21,6 +21,7 @@ from secretariat.features.charters.commands import (
 )
 from secretariat.features.charters.rows import CharterRow, LobbyingSummary, SignatoryLine, SignatureRow
 from secretariat.features.charters.rules import CharterKind, SigningMethod
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_edition, format_lobbying_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
@@ -66,7 +67,7 @@ def open_charter_dialog(
         title=_("New text") if charter is None else charter.title,
         verb=_("Save"),
         make=build_command,
-        send=lambda command: saved_ids.append(context.opened.charters.save_charter(command)),
+        send=lambda command: saved_ids.append(context.opened.service(ChartersService).save_charter(command)),
         size=QSize(760, 620),
         then=lambda: saved_ids and then(saved_ids[-1]),
         draft_name=f"pledge:{charter.id}:{is_correction}" if charter else "pledge:new",

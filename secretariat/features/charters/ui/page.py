@@ -1,39 +1,66 @@
-"""Show one charter with its members and signatories, and record signatures (« Engagements »)."""
+"""Show one charter with its members and signatories, and record signatures (« Chartes »)."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import Any
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtCore import QModelIndex
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import ChartersRoute, NewCharterSignatureRoute, RequestSignaturesRoute, Route
-from secretariat.features.charters.rows import CharterDetail, CharterRow, LobbyingSummary, SignatoryLine, SignatureRow
+from secretariat.core.progress import Progress
+from secretariat.core.routes import (
+    ChartersRoute,
+    MemberRoute,
+    NewCharterSignatureRoute,
+    RequestSignaturesRoute,
+    Route,
+    SendSignatureCertificatesRoute,
+)
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.features.charters.commands import RecordSignatures, SaveSignature
+from secretariat.features.charters.rows import (
+    CharterDetail,
+    CharterRow,
+    EditionRow,
+    LobbyingSummary,
+    SignatoryLine,
+    SignatureRow,
+)
 from secretariat.features.charters.rules import SignatureStatus
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_edition, format_signature_rate
 from secretariat.features.charters.ui import charter_and_signature_forms
-from secretariat.features.charters.ui.menu_actions import CharterActions
 from secretariat.features.charters.ui.signatory_columns import build_signatory_columns
 from secretariat.features.charters.ui.signatory_panels import SignatoryInspector
 from secretariat.features.charters.ui.summary_card import CharterCard, build_ask_button_action
-from secretariat.ui.actions import submit_form_command
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.menus import popup_under_button
-from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
+from secretariat.ui.kit.list_pane import ListPane
+from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.basic_controls import button, column, label, set_shown, with_accessible_name
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
+if TYPE_CHECKING:
+    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
+
+S = TypeVar("S", SaveSignature, RecordSignatures)
 _PageData = tuple[tuple[CharterRow, ...], CharterDetail | None, LobbyingSummary]
 
 
@@ -50,12 +77,13 @@ class ChartersPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context, self.can_write = context, not context.opened.store.is_read_only
+        self._charters = context.opened.service(ChartersService)
         self.detail: CharterDetail | None = None
         self._lobbying: LobbyingSummary | None = None
         self._requested_charter_id: int | None = None
         self._form_defaults: dict[str, Any] = {}
         self.ticked_ids: set[int] = set()
-        self.actions_, self.card, self.side = CharterActions(self), CharterCard(), SignatoryInspector()
+        self.card, self.side = CharterCard(), SignatoryInspector()
         self._build_bar()
         self._build_list()
         self.empty = EmptyState(
@@ -64,7 +92,7 @@ class ChartersPage(Page):
             _("Type the text once: who signed which version, the letters and the lists follow."),
         )
         self.empty.set_actions([button(_("New text"), "primary", icon="plus", on=self.create_charter)] * self.can_write)
-        self.split = ListWithSidePanel(self.card, self.list, empty=self.empty, record=self.side)
+        self.split = ListPane(context, self.list, self.side, self.empty, self.card)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
         self.live = LiveQuery(self, context, self._load_data, self._show_data)
         self._connect()
@@ -93,7 +121,7 @@ class ChartersPage(Page):
             build_signatory_columns(is_ticked),
             chips,
             hint=_("Who signed?"),
-            name=_("Pledges"),
+            name=_("Charters"),
             nothing=_("Nobody here"),
             is_ticked=is_ticked,
         )
@@ -105,7 +133,6 @@ class ChartersPage(Page):
             tip=_("Record the signature of somebody who is no member"),
         )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.non_member_button)
-        acts = self.actions_
         self.bulk = BulkActionBar(
             [(_("Record the signatures"), "sign", self.open_bulk_signature_form)] * self.can_write
             + [
@@ -116,40 +143,34 @@ class ChartersPage(Page):
                 )
             ],
             [
-                (_("Print the text to sign"), "printer", lambda: acts.print_signing_forms((*self.ticked_ids,))),
-                (_("Print the certificates"), "printer", lambda: acts.print_certificates((*self.ticked_ids,))),
+                (_("Print the text to sign"), "printer", lambda: self.print_signing_forms((*self.ticked_ids,))),
+                (_("Print the certificates"), "printer", lambda: self.print_certificates((*self.ticked_ids,))),
             ],
         )
         self.list.add(self.bulk)
         self.bulk.hide()
 
     def _connect(self) -> None:
-        table, card, acts = self.list.table, self.card, self.actions_
+        table, card = self.list.table, self.card
         assert isinstance(table, CheckableTableView)
         self.charter_selector.activated.connect(lambda _at: self._select_charter(self.charter_selector.value()))
         table.ticked.connect(self._tick)
         self.bulk.clear_requested.connect(self._untick)
-        table.current_changed.connect(lambda _row: self._on_current_changed())
-        self.split.track_selection(table, lambda: self.split.form() is None)
-        table.clicked.connect(self._on_clicked)
         table.activated_row.connect(lambda _row: self.edit_record())
         table.edit_requested.connect(lambda _row: self.edit_record())
-        table.menu_requested.connect(lambda position, rows: acts.build_signatory_menu(rows[0]).popup(position))
+        table.menu_requested.connect(lambda position, rows: self.build_signatory_menu(rows[0]).popup(position))
         table.notes = lambda _rows: self._build_export_notes()
         self.list.search.list_focus_requested.connect(lambda: None if table.current_row() else table.step(1))
-        self.list.shown_changed.connect(self._update_footer_and_inspector)
+        self.split.view_changed.connect(self._update_footer_and_inspector)
         card.ask.clicked.connect(
             lambda: self.context.go_to(build_ask_button_action(self.detail)[1]) if self.detail else None
         )
-        card.publish.clicked.connect(lambda: popup_under_button(acts.build_publish_menu(), card.publish))
-        card.more.clicked.connect(lambda: popup_under_button(acts.build_charter_menu(), card.more))
+        card.publish.clicked.connect(lambda: popup_under_button(self.build_publish_menu(), card.publish))
+        card.more.clicked.connect(lambda: popup_under_button(self.build_charter_menu(), card.more))
         card.approaches.clicked.connect(lambda: self.open_approach_form())
         self.side.sign_button.clicked.connect(lambda: self.edit_record())
         self.side.more.clicked.connect(self._show_more)
-        self.side.file_requested.connect(acts.open_file)
-        self.side.previous_requested.connect(partial(table.step, -1))
-        self.side.next_requested.connect(partial(table.step, 1))
-        self.side.closed.connect(self._close_panel)
+        self.side.file_requested.connect(self.open_file)
 
     @property
     def charter(self) -> CharterRow:
@@ -157,15 +178,21 @@ class ChartersPage(Page):
         assert self.detail is not None
         return self.detail.charter
 
+    @property
+    def _documents(self) -> CharterDocumentsService:
+        from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
+
+        return self.context.opened.service(CharterDocumentsService)
+
     # Loading and display
 
-    def _load_data(self, app: Application) -> _PageData:
-        charters = app.charters.charters()
+    def _load_data(self, _app: Application) -> _PageData:
+        charters = self._charters.charters()
         chosen = next(
             (charter for charter in charters if charter.id == self._requested_charter_id),
             charters[0] if charters else None,
         )
-        return charters, app.charters.detail(chosen.id) if chosen else None, app.charters.lobbying()
+        return charters, self._charters.detail(chosen.id) if chosen else None, self._charters.lobbying()
 
     def _select_charter(self, pledge_id: int) -> None:
         self._requested_charter_id = pledge_id
@@ -193,9 +220,7 @@ class ChartersPage(Page):
         self.list.set_rows(detail.lines)
         self.list.hide_unused_filters((SignatureStatus.OUTDATED, "others"))
         if edition_changed and detail.lines:
-            self.list.table.select_id(detail.lines[0].id)
-            if not self.split.is_narrow:
-                self.split.show_panel(SIDE_PANEL_WIDTH)
+            self.split.select_row(detail.lines[0].id)
         self._update_footer_and_inspector()
 
     def _build_export_notes(self) -> tuple[str, ...]:
@@ -218,15 +243,8 @@ class ChartersPage(Page):
         set_shown(self.bulk, bool(self.ticked_ids))
         self.list.footer.setVisible(not self.ticked_ids)
         signatory = self.list.table.current_row() if count else None
-        self.side.set_position(self.list.table.currentIndex().row() + 1 if signatory else 0, count)
         if signatory is not None:
             self.side.show_signatory(signatory, can_write=self.can_write)
-
-    def _on_current_changed(self) -> None:
-        """Close the form, keeping its draft, when the user moves to another line."""
-        if self.list.table.hasFocus():
-            self.split.leave_form()
-        self._update_footer_and_inspector()
 
     def _tick(self, lines: Sequence[SignatoryLine], is_ticked: bool) -> None:
         ids = {line.id for line in lines}
@@ -235,14 +253,9 @@ class ChartersPage(Page):
         if is_ticked and self.list.search.text() and self.list.model.shown_count() == 1:
             self.list.search.take_focus()  # so that the next name replaces this one
 
-    def _on_clicked(self, index: QModelIndex) -> None:
-        """Show the clicked signatory, unless the click was on the check box or a form is open."""
-        if index.column() and self.split.form() is None:
-            self.split.show_record()
-
     def _show_more(self) -> None:
         if (signatory := self.list.table.current_row()) is not None:
-            popup_under_button(self.actions_.build_signatory_menu(signatory), self.side.more)
+            popup_under_button(self.build_signatory_menu(signatory), self.side.more)
 
     def _clear_ticks_and_search(self) -> None:
         self._untick()
@@ -261,40 +274,19 @@ class ChartersPage(Page):
 
     # Forms
 
-    def _open_form(self, form: SideForm, call: Callable[[Any], object], then: Callable[[], object] = tuple) -> None:
-        def on_saved(command: Any, _result: object) -> None:
-            self._form_defaults |= {
-                key: getattr(command, key) for key in ("signed_on", "means") if is_new(command, key)
-            }
-            form.discard()
+    def _open_signing_form(self, form: SideForm, save: Callable[[S], object], then: Callable[[], object]) -> None:
+        """Open a form of signatures. The date and method of a new one are offered again for the next."""
+
+        def save_and_return(command: S) -> S:
+            save(command)
+            return command
+
+        def on_saved(command: S) -> None:
+            if isinstance(command, RecordSignatures) or command.id is None:
+                self._form_defaults = {"signed_on": command.signed_on, "means": command.means}
             then()
 
-        def is_new(command: Any, key: str) -> bool:
-            return hasattr(command, key) and not getattr(command, "id", None)
-
-        self.split.open_form(form)
-        form.closed.connect(self._back_to_list)
-        form.recorded.connect(
-            lambda command: submit_form_command(
-                self.context,
-                form.form,
-                command,
-                call,
-                on_done=partial(on_saved, command),
-                on_refused=form.show_error,
-                owner=form,
-            )
-        )
-
-    def _back_to_list(self) -> None:
-        self.split.leave_form()
-        if self.split.is_narrow:
-            self.split.hide_panel()
-        self.list.table.setFocus()
-
-    def _close_panel(self) -> None:
-        self.split.hide_panel()
-        self.list.table.setFocus()
+        self.split.show_form(form, save_and_return, on_saved)
 
     def _refocus_search(self) -> None:
         """Return to the search field, if it was used, for the next name to be typed."""
@@ -306,9 +298,9 @@ class ChartersPage(Page):
         form = charter_and_signature_forms.build_signature_form(
             self.context, self.charter, signatory, existing, self._form_defaults
         )
-        self._open_form(
+        self._open_signing_form(
             form,
-            self.context.opened.charters.save_signature,
+            self._charters.save_signature,
             self._refocus_search if signatory else partial(self.open_signature_form, None),
         )
 
@@ -325,23 +317,22 @@ class ChartersPage(Page):
         form = charter_and_signature_forms.build_bulk_signature_form(
             self.context, self.charter, lines, self._form_defaults
         )
-        self._open_form(form, self.context.opened.charters.record_signatures, self._clear_ticks_and_search)
+        self._open_signing_form(form, self._charters.record_signatures, self._clear_ticks_and_search)
 
     def open_withdrawal_form(self, signatory: SignatoryLine) -> None:
         """Open the form that withdraws a signatory's signature."""
-        self._open_form(
+        self.split.show_form(
             charter_and_signature_forms.build_withdrawal_form(self.context, signatory),
-            self.context.opened.charters.withdraw,
+            self._charters.withdraw,
         )
 
     def open_approach_form(self) -> None:
         """Open the form that records a lobbying approach to an official."""
         assert self._lobbying is not None
-        charters = self.context.opened.charters
-        remove = partial(self.actions_.run_on_record, charters.remove_approach, then=self._back_to_list)
-        self._open_form(
+        remove = partial(self.run_on_record, self._charters.remove_approach, then=self.split.close_form)
+        self.split.show_form(
             charter_and_signature_forms.build_approach_form(self.context, self.charter, self._lobbying, remove),
-            charters.record_approach,
+            self._charters.record_approach,
         )
 
     def create_charter(self) -> None:
@@ -353,6 +344,164 @@ class ChartersPage(Page):
         charter_and_signature_forms.open_charter_dialog(
             self, self.charter, self._select_charter, is_correction=is_correction
         )
+
+    # Menus and documents
+
+    def build_charter_menu(self) -> QMenu:
+        """Build the menu that edits, prints and deletes the charter's editions."""
+        charter, can_write = self.charter, self.can_write
+        attach = partial(self._charters.attach_document, charter.edition.id)
+        print_items = [
+            (format_edition(edition), partial(self.print_edition, edition), True)
+            for edition in reversed(charter.editions)
+        ]
+        digest = charter.edition.digest or ""
+        return build_grouped_menu(
+            self,
+            [
+                (_("Correct the text"), partial(self.edit_charter, is_correction=True), can_write),
+                (_("New version"), partial(self.edit_charter, is_correction=False), can_write),
+            ],
+            print_items,
+            [
+                (
+                    _("Attach the text as laid out…"),
+                    partial(self._choose_and_attach, _("Text to sign"), attach),
+                    can_write,
+                ),
+                (_("Open the attached text"), partial(self.open_file, digest), bool(digest)),
+            ],
+            [
+                (
+                    _("Delete version {number}", number=charter.edition.number),
+                    partial(self.run_on_record, self._charters.remove_edition, charter.id),
+                    can_write,
+                ),
+            ],
+        )
+
+    def build_publish_menu(self) -> QMenu:
+        """Build the menu for the public list, the website export and the certificates."""
+        write = partial(self.context.go_to, SendSignatureCertificatesRoute(self.charter.id))
+        return build_grouped_menu(
+            self,
+            [(_("List to put up"), self.print_poster, True), (_("For the web site…"), self.export, True)],
+            [(_("Print the certificates"), self.print_certificates, True), (_("Send the certificates"), write, True)],
+        )
+
+    def build_signatory_menu(self, signatory: SignatoryLine) -> QMenu:
+        go, last = self.context.go_to, signatory.signature
+        can_write, ids = self.can_write, (signatory.id,)
+        is_to_sign = signatory.is_counted and not signatory.is_signatory
+        signing: list[MenuItem] = (
+            [
+                (_("Record the signature"), partial(self.open_signature_form, signatory), can_write),
+                (_("Ask to sign"), partial(go, RequestSignaturesRoute(self.charter.id, ids)), True),
+                (_("Print the text to sign"), partial(self.print_signing_forms, ids), True),
+            ]
+            if is_to_sign
+            else [
+                (_("Print the certificate"), partial(self.print_certificates, ids), signatory.is_signatory),
+                (
+                    _("Send the certificate"),
+                    partial(go, SendSignatureCertificatesRoute(self.charter.id, ids)),
+                    signatory.is_signatory,
+                ),
+            ]
+        )
+        changing: list[MenuItem] = (
+            []
+            if last is None
+            else [
+                (_("Change the signature"), partial(self.open_signature_form, signatory, last), can_write),
+                (
+                    _("Attach the proof…"),
+                    partial(self._choose_and_attach, _("Signed sheet"), partial(self._charters.attach_proof, last.id)),
+                    can_write,
+                ),
+                (
+                    _("Take the signature back"),
+                    partial(self.open_withdrawal_form, signatory),
+                    can_write and signatory.commitment is not SignatureStatus.WITHDRAWN,
+                ),
+                (
+                    _("Delete: recorded by mistake"),
+                    partial(self.run_on_record, self._charters.remove_signature, last.id),
+                    can_write,
+                ),
+            ]
+        )
+        return build_grouped_menu(
+            self, signing, changing, [(_("Open the member"), partial(go, MemberRoute(signatory.id)), signatory.id > 0)]
+        )
+
+    def run_on_record(self, call: Callable[[int], object], row_id: int, then: Callable[[], object] = tuple) -> None:
+        """Run an undoable service call on a record id in the background, then call ``then``."""
+        act(self.context, lambda _progress: call(row_id), on_done=lambda _result: then(), owner=self)
+
+    def _print(self, title: str, write: Callable[[int, Path], object]) -> None:
+        charter = self.charter
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: write(charter.id, target),
+            title=title,
+            file_name=safe_file_name(f"{title} - {charter.title}.pdf"),
+        )
+
+    def print_poster(self) -> None:
+        """Preview the list of signatories who agreed to be published."""
+        self._print(_("List to put up"), self._documents.write_poster)
+
+    def print_signing_forms(self, ids: Sequence[int]) -> None:
+        """Preview a personal signing form for each of these signatories."""
+        self._print(_("Text to sign"), partial(self._documents.write_signing_forms, only=ids))
+
+    def print_edition(self, edition: EditionRow) -> None:
+        """Preview an edition of the charter as a blank signing form."""
+        self._print(
+            format_edition(edition),
+            partial(self._documents.write_signing_forms, number=edition.number),
+        )
+
+    def print_certificates(self, ids: Sequence[int] = ()) -> None:
+        """Preview the certificates of these signatories, or of all if ``ids`` is empty."""
+        self._print(_("Certificate of signature"), partial(self._documents.write_certificates, only=ids))
+
+    def export(self) -> None:
+        """Ask for a file and export the published signatories as HTML, JSON or a spreadsheet."""
+        charter, title, documents = self.charter, _("For the web site…"), self._documents
+        kinds = ((_("Web page"), "*.html"), (_("Data for a web site"), "*.json"), *get_spreadsheet_file_types())
+        if target := self.context.ask_save(self, title, safe_file_name(f"{charter.title}.html"), kinds):
+            write_file(
+                self.context,
+                target,
+                lambda _progress: documents.export_for_website(charter.id, target),
+                title=title,
+                format_message=lambda count: ngettext(
+                    "{count} signatory who agreed to be published: {file}",
+                    "{count} signatories who agreed to be published: {file}",
+                    count,
+                    file=target.name,
+                ),
+                owner=self,
+            )
+
+    def _choose_and_attach(self, title: str, attach: Callable[[Path], object]) -> None:
+        if path := self.context.ask_open(self, title):
+            act(self.context, lambda _progress: attach(path), owner=self)
+
+    def open_file(self, digest: str) -> None:
+        """Open a temporary copy of a proof or document in the system's default application."""
+
+        def copy(_progress: Progress) -> Path:
+            name, content = self._charters.load_attachment(digest)
+            target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(name))
+            with write_atomically(target) as file:
+                file.write_bytes(content)
+            return target
+
+        act(self.context, copy, on_done=partial(open_file, self.context), owner=self)
 
     # Page interface
 
@@ -394,14 +543,12 @@ class ChartersPage(Page):
 
     def on_escape(self) -> None:
         """Handle Escape by one step: close the form, clear the search, untick, or close the panel."""
-        if self.split.is_panel_shown and self.split.form() is not None:
-            self._back_to_list()
-        elif self.list.search.text():
-            self.list.search.clear()
-        elif self.ticked_ids:
+        if self.split.close_form_or_search():
+            return
+        if self.ticked_ids:
             self._untick()
         else:
-            self._close_panel()
+            self.split.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
         return [self.bar, self.card, self.list.table, self.bulk, self.split.side]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
@@ -11,7 +10,8 @@ from secretariat.features.charters.rows import SignatoryLine, SignatureRow
 from secretariat.features.charters.rules import SignatureStatus
 from secretariat.features.charters.text import format_signer
 from secretariat.ui.badge_and_gauge_painting import PillSpec
-from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.widgets.table_column import checkbox_column
 
 SIGNATURE_STATUS_STYLES = {
     SignatureStatus.SIGNED: ("ok", "done"),
@@ -42,81 +42,46 @@ def format_publication_consent(signature: SignatureRow) -> str:
     return _("Published with the signer") if signature.is_signer_public else _("Leave to publish")
 
 
-def _format_date(day: date | None) -> str:
-    return format_short_date(day) if day else NOTHING
+def build_signatory_columns(is_ticked: Callable[[SignatoryLine], bool]) -> Columns[SignatoryLine]:
+    """Build the table columns: name, status, signed edition, signer and last request."""
+    columns = Columns[SignatoryLine]([checkbox_column(is_ticked)])
+    columns.add_name(
+        "name", _("Name"), lambda line: line.name, width=190, min_width=140, stretch=3, sort=lambda line: line.sort_key
+    )
+    columns.add_status("state", _("State"), build_signatory_pill, width=158)
+    columns.add_number(
+        "version", _("Version"), lambda line: line.signature.number if line.signature else None, kind="text", width=72
+    )
+    columns.add_date(
+        "signed_on", _("Signed on"), lambda line: line.signature.signed_on if line.signature else None, width=98
+    )
+    columns.add_text(
+        "signer",
+        _("Signed by"),
+        lambda line: line.signature.signer if line.signature else "",
+        kind="muted",
+        width=140,
+        min_width=90,
+        stretch=1,
+        tip=format_signer,
+    )
+    columns.add_text("capacity", _("In the capacity of"), _get_capacity, width=180, is_hidden=True)
+    columns.add_text("public", _("On the list"), _format_published, width=72)
+    columns.add_date("asked_on", _("Last asked"), lambda line: line.asked_on, _format_request, width=104)
+    columns.add_text("number", _("No."), lambda line: line.number, width=64, is_hidden=True)
+    columns.add_text("city", _("Town"), lambda line: line.city, width=140, is_hidden=True)
+    return columns
 
 
-def _get_signature_date(line: SignatoryLine) -> date | None:
-    return line.signature.signed_on if line.signature else None
+def _get_capacity(line: SignatoryLine) -> str:
+    return line.signature.capacity if line.signature else ""
 
 
 def _format_published(line: SignatoryLine) -> str:
     return (_("Yes") if line.is_published else _("No")) if line.is_signatory else NOTHING
 
 
-def build_signatory_columns(is_ticked: Callable[[SignatoryLine], bool]) -> tuple[TableColumn, ...]:
-    """Build the table columns: name, status, signed edition, signer and last request."""
-    return (
-        checkbox_column(is_ticked),
-        TableColumn(
-            key="name",
-            title=lambda: _("Name"),
-            kind="strong",
-            width=190,
-            min_width=140,
-            stretch=3,
-            is_brief=True,
-            sort=lambda line: line.sort_key,
-        ),
-        TableColumn(
-            key="state",
-            title=lambda: _("State"),
-            kind="pill",
-            text=lambda line: build_signatory_pill(line).text,
-            width=158,
-            tone=lambda line: build_signatory_pill(line).tone,
-            sign=lambda line: build_signatory_pill(line).sign,
-            is_brief=True,
-        ),
-        TableColumn(
-            key="version",
-            title=lambda: _("Version"),
-            width=72,
-            text=lambda line: str(line.signature.number) if line.signature else NOTHING,
-            value=lambda line: line.signature.number if line.signature else None,
-        ),
-        TableColumn(
-            key="signed_on",
-            title=lambda: _("Signed on"),
-            text=lambda line: _format_date(_get_signature_date(line)),
-            width=98,
-            value=_get_signature_date,
-        ),
-        TableColumn(
-            key="signer",
-            title=lambda: _("Signed by"),
-            kind="muted",
-            width=140,
-            min_width=90,
-            stretch=1,
-            text=lambda line: line.signature.signer if line.signature else "",
-            tip=format_signer,
-        ),
-        TableColumn(
-            key="capacity",
-            title=lambda: _("In the capacity of"),
-            width=180,
-            is_hidden=True,
-            text=lambda line: line.signature.capacity if line.signature else "",
-        ),
-        TableColumn(key="public", title=lambda: _("On the list"), text=_format_published, width=72),
-        TableColumn(
-            key="asked_on",
-            title=lambda: _("Last asked"),
-            width=104,
-            value=lambda line: line.asked_on,
-            text=lambda line: _("still to leave") if line.has_pending_request else _format_date(line.asked_on),
-        ),
-        TableColumn(key="number", title=lambda: _("No."), width=64, is_hidden=True),
-        TableColumn(key="city", title=lambda: _("Town"), width=140, is_hidden=True),
-    )
+def _format_request(line: SignatoryLine) -> str:
+    if line.has_pending_request:
+        return _("still to leave")
+    return format_short_date(line.asked_on) if line.asked_on else NOTHING

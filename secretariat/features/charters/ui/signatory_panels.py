@@ -2,24 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.routes import ChartersRoute
-from secretariat.features.charters.rows import CharterRow, SignatoryLine, SignatureRow
+from secretariat.core.routes import ChartersRoute, Route
+from secretariat.features.charters.rows import SignatoryLine, SignatureRow
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.ui.signatory_columns import (
     build_signatory_pill,
     format_publication_consent,
     format_signature,
 )
-from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
-from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
@@ -27,14 +26,13 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
     column,
-    divider_line,
     icon_button,
     label,
     row,
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
+from secretariat.ui.widgets.inspector_items import ListEntry
 from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
 
 
@@ -111,44 +109,18 @@ class SignatoryInspector(Inspector):
         return wrap_layout(column(head, *(label(text, "small", wrap=True) for text in details if text), spacing=1))
 
 
-class MemberCharters(QWidget):
-    """Show the « Engagements » section of a member's record, if any charter concerns the member."""
-
-    def __init__(self, record: QWidget, context: UiContext) -> None:
-        super().__init__()
-        self._context, self._party_id = context, 0
-        self._charters: Sequence[tuple[CharterRow, SignatoryLine]] = ()
-        self.entries, section = EntryList(), SidePanelSection(_("Pledges"))
-        section.add(self.entries)
-        self.setLayout(column(divider_line(), section, spacing=0))
-        # owned by the record, because this widget is hidden while empty
-        self._live = LiveQuery(record, context)
-        self.hide()
-
-    def show_party(self, party_id: int) -> None:
-        """Load and show the charter statuses of a party."""
-        if party_id != self._party_id:
-            self._party_id = party_id
-            self.entries.set_entries(())
-            self._live.set_query(lambda app: app.charters.party_charters(party_id), self._show_charters)
-
-    def _show_charters(self, charters: Sequence[tuple[CharterRow, SignatoryLine]]) -> None:
-        self._charters, connected_count = charters, len(self.entries.lines())
-        self.entries.set_entries(
-            [
-                ListEntry(
-                    title=charter.title,
-                    detail=format_signature(signatory.signature) if signatory.signature else "",
-                    icon="sign",
-                    pills=(build_signatory_pill(signatory),),
-                    tip=_("Open the pledges"),
-                )
-                for charter, signatory in charters
-            ]
+def load_record_entries(app: Application, party_id: int) -> list[tuple[ListEntry, Route]]:
+    """Load the entries of the « Chartes » section of a member's record."""
+    return [
+        (
+            ListEntry(
+                title=charter.title,
+                detail=format_signature(signatory.signature) if signatory.signature else "",
+                icon="sign",
+                pills=(build_signatory_pill(signatory),),
+                tip=_("Open the charter"),
+            ),
+            ChartersRoute(charter.id, party_id),
         )
-        for index, entry_line in list(enumerate(self.entries.lines()))[connected_count:]:
-            entry_line.clicked.connect(lambda _checked=False, index=index: self._open(index))
-        self.setVisible(bool(charters))
-
-    def _open(self, index: int) -> None:
-        self._context.go_to(ChartersRoute(self._charters[index][0].id, self._party_id))
+        for charter, signatory in app.service(ChartersService).party_charters(party_id)
+    ]

@@ -18,10 +18,18 @@ if TYPE_CHECKING:
 
 def list_saved_lists(context: CommandContext, arguments: Any) -> None:
     """Print the saved member lists with their sizes and criteria."""
-    from secretariat.features.member_directory.member_filter_evaluation import build_filter_fields, build_list_predicate
+    from secretariat.features.member_directory.member_filter_evaluation import (
+        build_filter_fields,
+        build_list_predicate,
+        load_date_fields,
+    )
 
     app = context.app
-    rows, fields, today = app.overview.rows(), build_filter_fields(app.members.extra_fields()), app.today
+    rows, fields, today = (
+        app.overview.rows(),
+        build_filter_fields(app.members.extra_fields(), load_date_fields(app)),
+        app.today,
+    )
     summaries = [
         (
             name,
@@ -50,12 +58,13 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
         SEARCH,
         build_filter_fields,
         build_list_predicate,
+        load_date_fields,
         parse_criterion,
     )
     from secretariat.features.members.commands import SaveList
     from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 
-    fields, today = build_filter_fields(app.members.extra_fields()), app.today
+    fields, today = build_filter_fields(app.members.extra_fields(), load_date_fields(app)), app.today
     saved = next(
         (
             saved_list

@@ -287,7 +287,7 @@ class MemberFilterController(QObject):
         super().__init__(page)
         self.page = page
         self.is_archived = False
-        self.subjects = build_filter_fields(page.setting.extra_fields)
+        self.subjects = build_filter_fields(page.setting.extra_fields, page.setting.date_fields)
         self.criteria: tuple[Criterion, ...] = ()
         self.saved: SavedListRow | None = None
         self._wanted_id: int | None = None
@@ -295,7 +295,8 @@ class MemberFilterController(QObject):
     def refresh_filters(self, rows: Iterable[MemberRow]) -> None:
         """Rebuild the filter choices from reloaded rows and re-evaluate the active saved list."""
         page = self.page
-        self.subjects, filters = build_filter_fields(page.setting.extra_fields), build_field_filters(rows, page.setting)
+        self.subjects = build_filter_fields(page.setting.extra_fields, page.setting.date_fields)
+        filters = build_field_filters(rows, page.setting)
         # a custom field was removed or renamed
         for removed in page.toolbar.values.keys() - filters.keys():
             self.set_field_filter(removed, "")

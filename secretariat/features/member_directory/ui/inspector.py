@@ -11,8 +11,7 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import CustomFieldsRoute
-from secretariat.features.charters.ui.signatory_panels import MemberCharters
+from secretariat.core.routes import CustomFieldsRoute, Route
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -42,8 +41,11 @@ from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
+from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -57,7 +59,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
+from secretariat.ui.widgets.inspector_items import EntryList, FactButton, ListEntry, PillFlow
 from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 
 WIDTH, WIDE_WIDTH, _UNLIMITED_SIZE = 376, 440, 16_777_215
@@ -205,8 +207,12 @@ class MemberInspector(Inspector):
         )
         dues.add(self._dues, self._no_due)
         self._add_section(dues)
-        self.charters = MemberCharters(self, self._page.context)
-        self.panel.add_section(self.charters, rule=False)
+        self.feature_sections = [
+            FeatureSection(self, self._page.context, section)
+            for section in MEMBER_RECORD_SECTIONS.enabled(self._page.context.features)
+        ]
+        for section in self.feature_sections:
+            self.panel.add_section(section, rule=False)
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
         self._messages = EntryList()
@@ -278,7 +284,8 @@ class MemberInspector(Inspector):
         for entry_widget in self._dues.lines():
             _connect_click_once(entry_widget, self.payment_requested.emit)
         self._no_due.setVisible(not member.dues)
-        self.charters.show_party(detail.id)
+        for section in self.feature_sections:
+            section.show_party(detail.id)
         if self.is_large:
             self.tasks.set_tasks(record.tasks)
             self.journal.set_journal(
@@ -397,6 +404,36 @@ class MemberInspector(Inspector):
 
     def _open_menu(self) -> None:
         self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
+
+
+class FeatureSection(QWidget):
+    """Show the entries that another feature has about a member, if any."""
+
+    def __init__(self, record: QWidget, context: UiContext, section: MemberRecordSection) -> None:
+        super().__init__()
+        self._context, self._load, self.party_id = context, section.load, 0
+        self._routes: Sequence[Route] = ()
+        self.entries, body = EntryList(), SidePanelSection(_(section.title))
+        body.add(self.entries)
+        self.setLayout(column(divider_line(), body, spacing=0))
+        self._live = LiveQuery(record, context)  # owned by the record, because this widget is hidden while empty
+        self.hide()
+
+    def show_party(self, party_id: int) -> None:
+        if party_id != self.party_id:
+            self.party_id = party_id
+            self.entries.set_entries(())
+            self._live.set_query(lambda app: self._load(app, party_id), self._show_entries)
+
+    def _show_entries(self, entries: Sequence[tuple[ListEntry, Route]]) -> None:
+        self._routes = [route for _entry, route in entries]
+        self.entries.set_entries([entry for entry, _route in entries])
+        for index, line in enumerate(self.entries.lines()):
+            _connect_click_once(line, partial(self._open, index))
+        self.setVisible(bool(entries))
+
+    def _open(self, index: int) -> None:
+        self._context.go_to(self._routes[index])
 
 
 def _connect_click_once(line: QWidget, call: Callable[[], object]) -> None:

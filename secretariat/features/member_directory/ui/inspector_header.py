@@ -82,8 +82,6 @@ class MemberHeader(Panel):
             pills.append(PillSpec(text=text, tone="warn", sign="wait"))
         if membership is not None:
             pills += [PillSpec(text=name) for name in dict.fromkeys((membership.category, membership.college))]
-        if detail.extra.get("charter_signed_on"):
-            pills.append(PillSpec(text=_("Charter signed"), tone="info", sign="wait"))
         if detail.is_archived:
             pills.append(PillSpec(text=_("Archived"), sign="none"))
         self.pills.set_pills(pills)

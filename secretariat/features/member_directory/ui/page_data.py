@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from secretariat.application import Application
@@ -13,10 +13,12 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
+from secretariat.features.member_directory.member_filter_evaluation import load_date_fields
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
+from secretariat.hookspecs.member_directory import MemberDateField
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,6 +36,7 @@ class MemberPageSettings:
     domains: tuple[DomainRow, ...] = ()
     extra_fields: tuple[ExtraField, ...] = PROGRAM_FIELDS
     lists: tuple[SavedListRow, ...] = ()
+    date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,9 +62,8 @@ def load_members_page(app: Application, *, archived: bool = False) -> MembersPag
     app.members.apply_scheduled_states()  # the window may have been open since yesterday
     association = app.association.detail()
     rows = app.overview.rows(archived=archived)
-    return MembersPageData(
-        rows=rows, setting=load_member_page_settings(app, association), survivors=app.members.survivors()
-    )
+    setting = replace(load_member_page_settings(app, association), date_fields=load_date_fields(app))
+    return MembersPageData(rows=rows, setting=setting, survivors=app.members.survivors())
 
 
 def load_member_page_settings(app: Application, association: AssociationDetail) -> MemberPageSettings:

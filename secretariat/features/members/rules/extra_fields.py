@@ -82,10 +82,8 @@ class ExtraField:
 
 
 # Built-in fields stored in Party.extra.
-PROGRAM_FIELDS = (
-    ExtraField(name="sponsor"),
-    ExtraField(name="charter_signed_on", kind=ExtraKind.DATE, tense=DateTense.PAST),
-)
+PROGRAM_FIELDS = (ExtraField(name="sponsor"),)
+# The charter date is no longer a field, but the history of older files still names it.
 _TITLES = {"sponsor": N_("Sponsor"), "charter_signed_on": N_("Charter signed on")}
 
 

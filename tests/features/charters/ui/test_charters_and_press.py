@@ -1,4 +1,4 @@
-"""« Engagements » and « Presse et partenaires » in the window, by the keyboard."""
+"""« Chartes » and « Presse » in the window, by the keyboard."""
 
 from __future__ import annotations
 
@@ -9,8 +9,10 @@ import pytest
 from PySide6.QtWidgets import QMenu
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import ChartersRoute, MemberRoute, MembersRoute, NewPressReleaseRoute, PreviousPageRoute
+from secretariat.core.routes import ChartersRoute, MemberRoute, NewPressReleaseRoute, PreviousPageRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach
+from secretariat.features.charters.service import ChartersService
+from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.hookspecs.dashboard import TodoItem
@@ -95,35 +97,36 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
 
     page = open_charters_page(opened)
     assert page.detail is not None
-    acts, who, site = page.actions_, page.detail.published[0], home / "site.html"
+    who, site = page.detail.published[0], home / "site.html"
     for menu, prefix in (
-        (acts.build_publish_menu(), "Liste"),
-        (acts.build_charter_menu(), "Version 1"),
-        (acts.build_signatory_menu(who), "Imprimer"),
+        (page.build_publish_menu(), "Liste"),
+        (page.build_charter_menu(), "Version 1"),
+        (page.build_signatory_menu(who), "Imprimer"),
     ):
         choose(menu, prefix)
         preview_shown().reject()
     opened.context.ask_save = opened.context.ask_open = lambda *_args: site
-    choose(acts.build_publish_menu(), "Pour le site")
+    choose(page.build_publish_menu(), "Pour le site")
     assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
-    choose(acts.build_signatory_menu(who), "Joindre la preuve")
+    choose(page.build_signatory_menu(who), "Joindre la preuve")
     opened.activateWindow()
-    choose(acts.build_signatory_menu(page.detail.published[0]), "Noter un retrait")
+    choose(page.build_signatory_menu(page.detail.published[0]), "Noter un retrait")
     hands.press("Ctrl+Return")
     (line,) = (line for line in page.detail.lines if line.id == who.id)
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
 
-def test_the_list_of_members_and_a_record_lead_to_the_charters(opened: MainWindow, qtbot: QtBot) -> None:
+def test_a_members_record_leads_to_its_charters(opened: MainWindow, qtbot: QtBot) -> None:
     app = opened.context.opened
-    line = next(line for line in app.charters.detail(app.charters.charters()[1].id).signatories if line.is_member)
-    opened.go_to(MembersRoute())
-    settle(opened)
-    get_members_page(opened).toolbar.charters.click()
-    assert isinstance(opened.current_page(), ChartersPage)
+    line = next(
+        line
+        for line in app.service(ChartersService).detail(app.service(ChartersService).charters()[1].id).signatories
+        if line.is_member
+    )
     opened.go_to(MemberRoute(line.id))
-    part = get_members_page(opened).inspector.charters
-    until(opened, lambda: part._party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
+    settle(opened)
+    (part,) = get_members_page(opened).inspector.feature_sections
+    until(opened, lambda: part.party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
     part.entries.lines()[1].click()
     settle(opened)
     page = opened.current_page()
@@ -133,7 +136,7 @@ def test_the_list_of_members_and_a_record_lead_to_the_charters(opened: MainWindo
 
 def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened: MainWindow) -> None:
     app = opened.context.opened
-    manifesto = app.charters.charters()[1].id
+    manifesto = app.service(ChartersService).charters()[1].id
 
     def on_first_page() -> tuple[TodoItem, ...]:
         with ThreadPoolExecutor() as aside:  # the window itself never reads the file
@@ -142,7 +145,7 @@ def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened
     for count in range(1, 9):
         if count in (1, 8):
             assert "lobbying" not in [line.key for line in on_first_page()]
-        app.charters.record_approach(
+        app.service(ChartersService).record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=app.today, made_by="Léa", official="Maire")
         )
     (line,) = (line for line in on_first_page() if line.key == "lobbying")
@@ -194,7 +197,7 @@ def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
 
 def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
     page, app = open_charters_page(opened), opened.context.opened
-    letters = app.charter_documents.build_requests(page.charter.id)
+    letters = app.service(CharterDocumentsService).build_requests(page.charter.id)
     chosen = {
         recipient.party_id: (recipient.channel,)
         for recipient in letters.addressees

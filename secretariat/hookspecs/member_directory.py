@@ -1,0 +1,52 @@
+"""Declare what optional features may add to the list and the records of members."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING
+
+from secretariat.core.registry import Hook
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.core.routes import Route
+    from secretariat.ui.widgets.inspector_items import ListEntry
+
+
+@dataclass(frozen=True, slots=True)
+class MemberDateField:
+    """Hold a date on which member lists can filter, by party id. Saved lists store ``key``."""
+
+    key: str
+    title: str
+    dates: Mapping[int, date]
+
+
+@dataclass(frozen=True, slots=True)
+class MemberDateSource:
+    """Load, in a worker thread, date fields whose keys all begin with ``key_prefix``."""
+
+    key_prefix: str
+    load: Callable[[Application], Sequence[MemberDateField]]
+
+
+@dataclass(frozen=True, slots=True)
+class MemberRecordSection:
+    """Describe a section of a member's record, which is hidden while it has no entry.
+
+    Attributes:
+        title: Untranslated heading.
+        load: Returns, in a worker thread, the entries of a party id, each with the route that a click follows.
+    """
+
+    title: str
+    load: Callable[[Application, int], Sequence[tuple[ListEntry, Route]]]
+
+
+MEMBER_DATE_FILTERS = Hook[MemberDateSource]()
+"""Dates that other features know about members, offered as criteria of member lists."""
+
+MEMBER_RECORD_SECTIONS = Hook[MemberRecordSection]()
+"""Sections shown below the dues in a member's record."""
