@@ -20,7 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules.bank_lines import REVERSAL_KINDS, MatchKind
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_first_unlocked_date, load_today
+from secretariat.features.association.queries import add_switch_hint, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
 from secretariat.features.dues.queries import check_not_refunded, load_open_charges
 from secretariat.features.dues.rules import PaymentMethod, split_payment
@@ -236,17 +236,19 @@ def unmatch_cancelled_payments(unit: WriteUnit, cancelled: Collection[int]) -> l
             continue
         open_on, values = load_first_unlocked_date(session), {"number": payment.number, "day": format_short_date(day)}
         if (match.counts_on or day) < open_on:
-            raise BankMatchConflictError(
+            error = BankMatchConflictError(
                 N_(
                     "{number} is the bank line of {day}, in a locked period. If it was given back, match that line in "
                     "“Bank”; if it was a mistake, first unlock in “Accountant”."
                 ),
                 **values,
             )
+            raise add_switch_hint(session, "bank", error)
         if unit.kind != "do":
-            raise BankMatchConflictError(
+            error = BankMatchConflictError(
                 N_("{number} is the bank line of {day}: first have that line decided again."), **values
             )
+            raise add_switch_hint(session, "bank", error)
         today = load_today(unit)
         revert_matches(unit, session.scalars(select(BankMatch).filter_by(line_id=match.line_id)).all(), today)
         void_payments(unit, [payment.id] if payment.paid_on >= open_on else [], today)

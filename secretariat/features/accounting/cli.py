@@ -89,7 +89,10 @@ def show_accounts(context: CommandContext, arguments: Any) -> None:
     for text in filter(
         None,
         (
-            *(" · ".join(format_closing_issue(gap, currency_code)) for gap in accounts.gaps),
+            *(
+                " · ".join(format_closing_issue(gap, currency_code, has_bank="bank" in accounts.features))
+                for gap in accounts.gaps
+            ),
             format_lock_status(accounts),
         ),
     ):

@@ -226,6 +226,7 @@ class PeriodAccounts:
     files: tuple[AccountantExportRow, ...]  # the latest first
     locking: PeriodLockRow | None
     locked_until: date | None
+    features: frozenset[str]  # names of those in use
     volunteered: tuple[VolunteerPeriodRow, ...] = ()
     tickets: tuple[PeriodTicketRow, ...] = ()
 

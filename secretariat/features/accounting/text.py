@@ -85,7 +85,7 @@ def format_journal_difference(accounts: PeriodAccounts, total: DuesBalanceTotal)
     return _("{amount} of difference", amount=amount) if total.difference else ""
 
 
-def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
+def format_closing_issue(gap: ClosingIssue, code: str, *, has_bank: bool = True) -> tuple[str, str]:
     """Return ``(title, effect on the accounts)`` for a closing issue; ``code`` is the currency."""
     count, amount = gap.count, _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
     numbers = ", ".join(gap.pieces[:_MAX_NUMBERS]) + "…" * (count > _MAX_NUMBERS)
@@ -165,6 +165,8 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             return title, _("{amount}, still counted as owed", amount=amount)
         case ClosingIssueKind.PLACES:
             title = _("Money for places at events is in no account")
+            if not has_bank:
+                return title, _("{amount}, listed separately for the accountant", amount=amount)
             return title, _("{amount}: it counts once its bank line is classed under events", amount=amount)
 
 

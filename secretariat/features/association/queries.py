@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import NotFoundError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.registry import get_features
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.attachments import attachment, load_attachment_content
@@ -212,3 +212,12 @@ def _build_signatories_query() -> Query:
 def load_today(unit: WriteUnit) -> date:
     """Return the date of a unit of work in the association's time zone."""
     return unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
+
+
+def add_switch_hint(session: Session, feature_name: str, error: UserError) -> UserError:
+    """Return an error whose remedy needs an optional feature; if that is off, the error says how to switch it on."""
+    feature = get_features().get(feature_name)
+    if feature is None or feature_name in load_enabled_features(session):
+        return error
+    message = N_("{problem} To do so, switch on “{title}” in Settings › Features.")
+    return type(error)(message, problem=str(error), title=_(feature.title))

@@ -16,6 +16,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError, NotFoundError, StaleRecordError, UserError, ValidationError
+from secretariat.core.registry import list_optional_features
 from secretariat.core.routes import GrantsRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
@@ -62,7 +63,12 @@ def _association(app: Application) -> None:
     with app.store.write("Sample") as unit:
         unit.add(
             Association(
-                id=1, name="Arvenne Numérique", city="Niort", siret="91234567500017", iban="FR7699999000010001234567809"
+                id=1,
+                name="Arvenne Numérique",
+                enabled_features=[feature.name for feature in list_optional_features()],
+                city="Niort",
+                siret="91234567500017",
+                iban="FR7699999000010001234567809",
             )
         )
 

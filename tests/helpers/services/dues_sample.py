@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.application import Application
+from secretariat.core.registry import list_optional_features
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import CallDues, SaveScale
@@ -60,7 +61,14 @@ def add_member(
 def prepare(app: Application, *, currency: str = "EUR") -> dict[str, int]:
     """Create the association, its categories and four members; return their party ids by short name."""
     with app.store.write("Sample") as unit:
-        unit.add(Association(id=1, name="Arvenne Numérique", currency=currency))
+        unit.add(
+            Association(
+                id=1,
+                name="Arvenne Numérique",
+                enabled_features=[feature.name for feature in list_optional_features()],
+                currency=currency,
+            )
+        )
         for id_, name, is_honorary in ((1, "Entreprises", False), (2, "Honneur", True), (3, "Écoles", False)):
             unit.add(Category(id=id_, name=name, position=id_, is_honorary=is_honorary))
     return {

@@ -189,7 +189,7 @@ class AccountantArchive:
             ),
             SummarySection(
                 title=_("What is missing"),
-                rows=[format_closing_issue(gap, code) for gap in accounts.gaps],
+                rows=[format_closing_issue(gap, code, has_bank="bank" in accounts.features) for gap in accounts.gaps],
                 columns=(PdfColumn(title=_("Point to settle")), PdfColumn(title=_("What becomes of it"))),
                 texts=() if accounts.gaps else (_("Nothing that the program can see."),),
             ),

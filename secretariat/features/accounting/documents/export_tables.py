@@ -49,8 +49,11 @@ class AccountingTable:
 
 
 def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocumentKind, AccountingTable]:
-    """Build the non-empty tables of the accountant's export, in order."""
-    return {piece: table for piece, build in _BUILDERS.items() if (table := build(accounts)).rows}
+    """Build the non-empty tables of the accountant's export, in order, apart from those of features that are off."""
+    hidden = {piece for piece, feature in _OPTIONAL_DOCUMENTS.items() if feature not in accounts.features}
+    return {
+        piece: table for piece, build in _BUILDERS.items() if piece not in hidden and (table := build(accounts)).rows
+    }
 
 
 def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
@@ -399,3 +402,4 @@ _BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTab
     AccountingDocumentKind.PLACES: _build_tickets_table,
     AccountingDocumentKind.HOURS: _build_hours_table,
 }
+_OPTIONAL_DOCUMENTS = {AccountingDocumentKind.LINES: "bank", AccountingDocumentKind.INVOICES: "invoices"}

@@ -85,13 +85,14 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         ),
         cheques=list_period_cheques(history, span),
         locked_until=until,
+        features=load_enabled_features(session),
         files=tuple(
             copy_fields(AccountantExportRow, export, is_outdated=export.is_withdrawn or export.figures != figures)
             for export in load_period_exports(session, span)
         ),
         locking=next((copy_fields(PeriodLockRow, lock) for lock in locks if lock.until >= span.last_on), None),
     )
-    for complete in PERIOD_DETAILS.enabled(load_enabled_features(session)):
+    for complete in PERIOD_DETAILS.enabled(accounts.features):
         accounts = complete(session, accounts)
     return replace(accounts, gaps=find_closing_issues(session, history, accounts))
 

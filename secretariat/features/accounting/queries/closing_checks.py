@@ -13,7 +13,6 @@ from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.balance_sql import LATEST
@@ -59,7 +58,7 @@ def iter_amount_issues(amounts_by_kind: Mapping[ClosingIssueKind, Sequence[Decim
 def find_closing_issues(session: Session, history: MoneyHistory, accounts: PeriodAccounts) -> tuple[ClosingIssue, ...]:
     """Return the issues to resolve before closing a period, most serious first."""
     issues = list(iter_amount_issues(_collect_open_amounts(session, history, accounts.span, accounts.today)))
-    for find_issues in CLOSING_CHECKS.enabled(load_enabled_features(session)):
+    for find_issues in CLOSING_CHECKS.enabled(accounts.features):
         issues += find_issues(session, history, accounts)
     return tuple(sorted(issues, key=_get_rank))
 

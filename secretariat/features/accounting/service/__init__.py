@@ -77,9 +77,8 @@ class AccountingService(PeriodLockActions):
                 raise EmptyPeriodError(
                     N_("Nothing happened {span}: choose another period."), span=format_accounting_period(span)
                 )
-            originals = (
-                queries.load_original_statements(unit.session, span) if AccountingDocumentKind.LINES in pieces else ()
-            )
+            with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
+            originals = queries.load_original_statements(unit.session, span) if with_statements else ()
             archive = AccountantArchive(
                 accounts, pieces, build_letterhead(accounts.association, load_logo(unit.session)), originals
             )

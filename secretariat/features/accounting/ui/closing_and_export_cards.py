@@ -126,7 +126,7 @@ class ClosingIssuesCard(CardPanel):
         self.note.setText(
             _("Nothing is blocked: what remains is pointed out to the accountant.")
             if gaps
-            else _("Of the statements, cheques and payments that the program knows of.")
+            else _("According to what is recorded in the program.")
         )
         if self._displayed_state != (gaps, is_locked):  # rebuild only on change, to keep the focus
             self._displayed_state = (gaps, is_locked)
@@ -139,15 +139,15 @@ class ClosingIssuesCard(CardPanel):
                 )
                 # unlocking restores the lines' dates
                 needs_unlock = is_locked and gap.lack in (ClosingIssueKind.BANK_DIFFERENCE, ClosingIssueKind.LATER)
-                self._lines.addWidget(
-                    self._build_issue_row(gap, accounts.association.currency, can_write and is_open, needs_unlock)
-                )
+                self._lines.addWidget(self._build_issue_row(gap, accounts, can_write and is_open, needs_unlock))
             show_added_widgets(self._lines)
 
-    def _build_issue_row(self, gap: ClosingIssue, code: str, has_remedy: bool, needs_unlock: bool) -> QWidget:
+    def _build_issue_row(
+        self, gap: ClosingIssue, accounts: PeriodAccounts, has_remedy: bool, needs_unlock: bool
+    ) -> QWidget:
         (icon, verb, target), (title, detail) = (
             _get_remedy(ClosingIssueKind.LATE_LINES if needs_unlock else gap.lack),
-            format_closing_issue(gap, code),
+            format_closing_issue(gap, accounts.association.currency, has_bank="bank" in accounts.features),
         )
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
         row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)

@@ -20,7 +20,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.association.queries import load_association_detail, load_today
+from secretariat.features.association.queries import add_switch_hint, load_association_detail, load_today
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CreditInvoice, IssueInvoices
@@ -122,11 +122,12 @@ def check_not_invoiced(unit: WriteUnit, due: Due) -> None:
     """Raise ``InvoiceImmutableError`` if the due has an active invoice, which freezes its amount."""
     for row in queries.load_invoice_rows(unit.session, due_ids=(due.id,)):
         if row.is_active:
-            raise InvoiceImmutableError(
+            error = InvoiceImmutableError(
                 N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
                 reference=due.reference,
                 number=row.number,
             )
+            raise add_switch_hint(unit.session, "invoices", error)
 
 
 def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:

@@ -12,6 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import add_switch_hint
 from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.models import Allocation, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
@@ -53,9 +54,10 @@ class RefundActions(DepositSlipActions):
         """
         with self._store.write(N_("Refund taken away")) as unit:
             if unit.session.scalar(select(exists().where(select_bank_matches().c.refund_id == refund_id))):
-                raise PaymentNotEditableError(
+                error = PaymentNotEditableError(
                     N_("This refund is a line of the bank: have that line decided again in “Bank”.")
                 )
+                raise add_switch_hint(unit.session, "bank", error)
             delete_credit_refund(unit, refund_id)
 
 

@@ -57,7 +57,7 @@ class CampaignView(QWidget):
         self.column_context = DuesColumnContext()
         self.card = CampaignCard()
         self.list = FilteredListCard(
-            build_due_columns(self.column_context),
+            build_due_columns(self.column_context, has_invoices="invoices" in context.features),
             (
                 ("all", pgettext("dues", "All"), lambda row: not row.is_cancelled),
                 ("open", pgettext("dues", "To collect"), lambda row: row.balance > 0),

@@ -83,7 +83,7 @@ class DuesColumnContext:
         self.today = date.min
 
 
-def build_due_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
+def build_due_columns(context: DuesColumnContext, *, has_invoices: bool) -> tuple[TableColumn, ...]:
     """Build the columns of the table of a campaign's dues."""
 
     def format_amount(value: Decimal) -> str:
@@ -92,6 +92,7 @@ def build_due_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     def late_tone(row: DueRow) -> str:
         return "bad" if row.standing is DuesStatus.LATE and not row.is_cancelled else "text"
 
+    invoice = TableColumn(key="invoice", title=lambda: _("Invoice"), width=128, kind="muted", is_hidden=True)
     return (
         TableColumn(
             key="name",
@@ -104,7 +105,7 @@ def build_due_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
         ),
         TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         TableColumn(key="reference", title=lambda: _("Reference"), width=128, kind="muted"),
-        TableColumn(key="invoice", title=lambda: _("Invoice"), width=128, kind="muted", is_hidden=True),
+        *([invoice] if has_invoices else []),
         TableColumn(key="category", title=lambda: _("Category"), width=120, kind="muted", is_hidden=True),
         TableColumn(
             key="bracket",

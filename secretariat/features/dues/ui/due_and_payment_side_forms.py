@@ -238,7 +238,7 @@ def build_assign_payment_form(
         help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."),
     )
     sentence = _(
-        "{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
+        "{number}, {amount}, is noted under {name}. It keeps its number and its slip.",
         number=payment.number,
         amount=format_money(payment.amount, currency_code),
         name=payment.name,
@@ -255,7 +255,9 @@ def build_assign_payment_form(
     )
 
 
-def build_cancel_payment_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+def build_cancel_payment_form(
+    payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts, *, has_bank: bool
+) -> SideForm:
     """Build the form that cancels a payment, such as a bounced cheque or a duplicate."""
     form = FormWidget()
     form.add(
@@ -270,7 +272,9 @@ def build_cancel_payment_form(payment: PaymentRow, currency_code: str, today: da
         "ending",
         _("What happened"),
         reversal,
-        help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again."),
+        help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again.")
+        if has_bank
+        else _("A mistake counts for no day that is not locked."),
     )
     form.add(
         "ended_on", _("Since"), day, required=True, help=_("The day that the bank says: until then it stays received.")

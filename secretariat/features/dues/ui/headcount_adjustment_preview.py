@@ -44,8 +44,9 @@ class DuesAdjustmentPreviewPanel(SidePanel):
     correct_requested = Signal()
     letters_requested = Signal()
 
-    def __init__(self) -> None:
+    def __init__(self, *, has_invoices: bool) -> None:
         super().__init__(WIDTH)
+        self._has_invoices = has_invoices
         self.title, self.figure, self.shares = label("", "sub"), label("", "hero"), label("", "small", wrap=True)
         self.close_button = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self.set_head(4, self.title, None, self.close_button, can_close=False)
@@ -92,7 +93,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         self.before.setText(format_money(headcounts.called, code))
         self.after.setText(format_money(headcounts.called + change, code))
         clear_layout(self._steps)
-        for icon, tone, title, detail in _iter_steps(headcounts.rows, code):
+        for icon, tone, title, detail in _iter_steps(headcounts.rows, code, self._has_invoices):
             texts = column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=1)
             self._steps.addWidget(wrap_layout(row(IconTile(icon, tone, 32), (texts, 1), spacing=10)))
         show_added_widgets(self._steps)
@@ -108,7 +109,9 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         self.correct.setEnabled(bool(count) and not is_read_only)
 
 
-def _iter_steps(rows: Sequence[DueHeadcountRow], currency: str) -> Iterator[tuple[str, str, str, str]]:
+def _iter_steps(
+    rows: Sequence[DueHeadcountRow], currency: str, has_invoices: bool
+) -> Iterator[tuple[str, str, str, str]]:
     """Yield (icon, tone, title, detail) for each kind of correction or exclusion among the rows."""
 
     def with_outcome(outcome: HeadcountOutcome) -> list[DueHeadcountRow]:
@@ -132,7 +135,12 @@ def _iter_steps(rows: Sequence[DueHeadcountRow], currency: str) -> Iterator[tupl
         )
     if count := len(with_outcome(HeadcountOutcome.INVOICED)):
         title = ngettext("{count} invoiced is left out", "{count} invoiced are left out", count)
-        yield "file", "plum", title, _("First cancel the invoice by a credit note, in the campaign")
+        remedy = (
+            _("First cancel the invoice by a credit note, in the campaign")
+            if has_invoices
+            else _("To cancel an invoice, switch on “Invoices” in Settings › Features")
+        )
+        yield "file", "plum", title, remedy
     if count := len(with_outcome(HeadcountOutcome.BY_HAND)):
         title = ngettext("{count} changed by hand is left out", "{count} changed by hand are left out", count)
         yield "note", "plum", title, _("If it is to change all the same: right click, “Correct the call”")

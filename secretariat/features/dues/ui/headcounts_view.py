@@ -62,7 +62,10 @@ class HeadcountsView(QWidget):
         self._headcounts: HeadcountDetail | None = None
         self._unmatched: tuple[DueHeadcountRow, ...] = ()
         self.column_context = DuesColumnContext()
-        self.entry, self.panel = HeadcountEntryForm(context), DuesAdjustmentPreviewPanel()
+        self.entry, self.panel = (
+            HeadcountEntryForm(context),
+            DuesAdjustmentPreviewPanel(has_invoices="invoices" in context.features),
+        )
         self.list = FilteredListCard(
             build_headcount_columns(self.column_context),
             (

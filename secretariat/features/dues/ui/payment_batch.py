@@ -161,7 +161,9 @@ class PaymentBatchView(QWidget):
         self.row.name.update_suggestions()
 
     def _on_tickets_loaded(self, loaded: tuple[Mapping[int, Sequence[UnpaidTicket]], Sequence[Decimal]]) -> None:
-        self._cache.unpaid_tickets, self.total.ticket_cheques = loaded
+        self._cache.unpaid_tickets, cheques = loaded
+        if "bank" in self._context.features:  # only a statement tells that these cheques were banked
+            self.total.ticket_cheques = cheques
         self.row.update_hints()
         self._update_totals()
 

@@ -279,7 +279,11 @@ class PaymentsView(QWidget):
         if payment is None or payment.cancelled_on is not None or not self.inspector.cancel.isEnabled():
             return
         form = build_cancel_payment_form(
-            payment, self.column_context.currency, self.column_context.today, self._context.drafts
+            payment,
+            self.column_context.currency,
+            self.column_context.today,
+            self._context.drafts,
+            has_bank="bank" in self._context.features,
         )
         self._open_form(form, self._app.dues.cancel_payment)
 

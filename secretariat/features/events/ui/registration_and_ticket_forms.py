@@ -175,8 +175,9 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
     form.add("method", _("Means of payment"), ComboField(means), 4, missing=_("Say how it was paid."))
     form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
-    hint = _("This is noted on the registration. It enters the accounts with its line of the bank statement.")
-    form.add_widget(label(hint, "small", wrap=True))
+    if "bank" in context.features:
+        hint = _("This is noted on the registration. It enters the accounts with its line of the bank statement.")
+        form.add_widget(label(hint, "small", wrap=True))
     title = _("Refund to {name}", name=row.name) if is_refund else _("Payment of {name}", name=row.name)
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)

@@ -14,7 +14,7 @@ from secretariat.core.money import Currency, get_currency
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules.bank_lines import BankCategory
-from secretariat.features.association.queries import load_association
+from secretariat.features.association.queries import load_association, load_enabled_features
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
 from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantStep
 from secretariat.features.grants.rows import (
@@ -186,7 +186,9 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year:
 
 
 def load_unlinked_grant_lines(session: Session) -> tuple[GrantBankLine, ...]:
-    """Load the bank lines categorised as grants that are not linked to any instalment."""
+    """Load the bank lines categorised as grants but linked to none; empty while bank statements are off."""
+    if "bank" not in load_enabled_features(session):
+        return ()
     linked_ids = set(session.scalars(select(GrantStep.line_id)))
     return tuple(line for line in load_grant_bank_lines(session).values() if line.id not in linked_ids)
 

@@ -248,6 +248,9 @@ def open_grant_instalment_form(
         help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."),
     )
 
+    if "bank" not in page.context.features:
+        form.fields["line_id"].hide()  # it still carries the line of an earlier payment
+
     def fill_from_bank_line(key: str = "line_id") -> None:
         line = lines.get(form.value("line_id"))
         for name, attribute in (("amount", "amount"), ("done_on", "on")) if key == "line_id" else ():

@@ -315,7 +315,8 @@ class MemberImportWizard(ModalDialog):
         self._refresh()
 
     def _on_error(self, error: UserError) -> None:
-        if error.message == STATEMENT_NOT_LIST_MESSAGE and isinstance(self._path, Path):
+        is_statement = error.message == STATEMENT_NOT_LIST_MESSAGE
+        if is_statement and "bank" in self.context.features and isinstance(self._path, Path):
             self.job = None
             self.reject()
             self.context.go_to(BankLinesRoute(self._path))

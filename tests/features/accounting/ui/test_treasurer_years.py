@@ -21,6 +21,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.registry import list_optional_features
 from secretariat.db.store import Store
 from secretariat.features.association.models import Association
 from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
@@ -44,7 +45,15 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
     file, clock = home / "years.secretariat", FixedClock(morning(date(2026, 1, 5)))
     app = Application(Store.create(file, clock=clock))
     with app.store.write("Sample") as unit:
-        unit.add(Association(id=1, name="Arvenne Numérique", currency="EUR", siret="12345678200010"))
+        unit.add(
+            Association(
+                id=1,
+                name="Arvenne Numérique",
+                enabled_features=[feature.name for feature in list_optional_features()],
+                currency="EUR",
+                siret="12345678200010",
+            )
+        )
         for id_, name in ((COMPANIES, "Entreprises"), (HONORARY, "Honneur"), (SCHOOLS, "Écoles")):
             unit.add(Category(id=id_, name=name, position=id_, is_honorary=id_ == HONORARY))
     for name, count in EMPLOYEES.items():
