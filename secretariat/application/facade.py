@@ -71,14 +71,6 @@ S = TypeVar("S")
 class Application:
     """Give access to the services of an open association. Each service call is one action."""
 
-    members: MembersService = lazy_service(
-        "features.members.service:MembersService",
-        add_tasks="features.tasks.task_mutations:add_tasks",
-    )
-    imports: MemberImportService = lazy_service(
-        "features.members.importing.service:MemberImportService",
-        are_of_tickets="features.events.rules.participant_import.column_detection:are_ticket_sale_headers",
-    )
     related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
     projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
     charters: ChartersService = lazy_service("features.charters.service:ChartersService")
@@ -126,6 +118,18 @@ class Application:
         from secretariat.features.association.service import AssociationService
 
         return self.service(AssociationService)
+
+    @cached_property
+    def members(self) -> MembersService:
+        from secretariat.features.members.service import MembersService
+
+        return self.service(MembersService)
+
+    @cached_property
+    def imports(self) -> MemberImportService:
+        from secretariat.features.members.importing.service import MemberImportService
+
+        return self.service(MemberImportService)
 
     @cached_property
     def notes(self) -> NotesService:

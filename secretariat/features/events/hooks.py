@@ -16,6 +16,7 @@ from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_
 from secretariat.features.events import FEATURE
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
@@ -104,6 +105,13 @@ def _load_unbanked_cheques(session: Session) -> list[Decimal]:
     from secretariat.features.events.queries.registration_balances import load_unbanked_ticket_cheques
 
     return load_unbanked_ticket_cheques(session)
+
+
+@TICKET_LIST_CHECKS.implement(FEATURE)
+def _are_ticket_headers(headers: Sequence[str]) -> bool:
+    from secretariat.features.events.rules.participant_import.column_detection import are_ticket_sale_headers
+
+    return are_ticket_sale_headers(headers)
 
 
 def _add_commands(commands: Any) -> None:

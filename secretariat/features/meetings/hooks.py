@@ -24,6 +24,7 @@ from secretariat.core.routes import (
 from secretariat.features.association.hookspecs import STATUTE_CHANGES
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
+from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.meetings import FEATURE
@@ -67,6 +68,7 @@ if TYPE_CHECKING:
     from secretariat.demo.context import DemoContext
     from secretariat.features.committees.rows import CommitteeWarning
     from secretariat.features.dues.rows.scales import AssemblyVotes
+    from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
@@ -391,3 +393,11 @@ def _sync_resolution_rules(unit: WriteUnit) -> AbstractContextManager[None]:
     from secretariat.features.meetings.statutes.service import sync_resolution_rules
 
     return sync_resolution_rules(unit)
+
+
+@CALENDAR_ENTRIES.implement(FEATURE)
+def _load_calendar_entries(app: Application, first: date, last: date) -> list[EventCalendarEntry]:
+    from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
+
+    zone = str(app.zone)
+    return [build_meeting_entry(row, zone) for row in app.meetings.meetings() if first <= row.held_on <= last]

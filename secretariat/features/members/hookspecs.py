@@ -20,6 +20,12 @@ if TYPE_CHECKING:
 WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 """Cancel what the party with this id still owes, on a date and for a reason, when the user asks for it on leaving."""
 
+ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
+"""Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""
+
+TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
+"""Return whether a file with these column headers holds tickets, and must not be imported as members."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinePaymentsPreview:

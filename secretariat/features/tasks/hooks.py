@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.members.hookspecs import ADD_TASKS
 from secretariat.features.tasks import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
@@ -44,6 +46,13 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     from secretariat.features.tasks.commit_hooks import build_notes_notices
 
     yield from build_notes_notices(unit)
+
+
+@ADD_TASKS.implement(FEATURE)
+def _add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | None]]) -> None:
+    from secretariat.features.tasks.task_mutations import add_tasks
+
+    add_tasks(unit, party_id, tasks)
 
 
 def _add_commands(commands: Any) -> None:

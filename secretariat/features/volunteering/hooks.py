@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import N_
 from secretariat.core.routes import CommitteeRoute
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
+from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS, EventOrganiser
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
 from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.database import MODELS
@@ -21,6 +22,7 @@ from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.accounting.rows import PeriodAccounts
@@ -111,3 +113,20 @@ PAGES.add(
     ),
     order=10,
 )
+
+
+@EVENT_ORGANISERS.implement(FEATURE)
+def _load_event_organisers(app: Application) -> list[EventOrganiser]:
+    from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
+    from secretariat.features.events.rules import EventKind
+
+    return [
+        EventOrganiser(
+            id=group.id,
+            name=group.name,
+            kind=EventKind.CLUB if group.kind is CommitteeKind.CLUB else EventKind.COMMISSION,
+            route=CommitteeRoute(body_id=group.id),
+        )
+        for group in app.committees.committees()
+        if group.kind in JOINABLE_KINDS
+    ]

@@ -16,7 +16,7 @@ from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rows.half_days import HalfDaysDetail
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours
-from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import badge_and_gauge_painting, theme
 
 Index = QModelIndex | QPersistentModelIndex

@@ -1,124 +1,24 @@
-"""Build the entries of the month view and the event list from events and meetings."""
+"""Load, filter and group the entries of the month view and the event list."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import pairwise, takewhile
-from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
-from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.rows import CommitteeRow
-from secretariat.features.committees.rules import JOINABLE_KINDS
-from secretariat.features.events.rows import EventDefaults, EventRow, YearCounts
+from secretariat.features.events.rows import EventDefaults, YearCounts
 from secretariat.features.events.rows.kinds_and_venues import EventKindRow, VenueRow
-from secretariat.features.events.rules import EventGroup, EventStatus
-from secretariat.features.events.ui import event_text
+from secretariat.features.events.rules import EventGroup
+from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
+from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES, EVENT_ORGANISERS, EventOrganiser
 from secretariat.features.events.ui.view_and_filter_toolbar import ALL_GROUPS
-from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.ui.badge_and_gauge_painting import PillSpec
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class EventCalendarEntry:
-    """Hold an event or meeting for display; ``id`` is like ``event:12``, times are local and aware."""
-
-    id: str
-    record_id: int
-    title: str
-    second: str
-    place: str
-    group: str
-    kind: str
-    starts_at: datetime
-    ends_at: datetime
-    registered: str
-    present: str
-    state: PillSpec
-    search_key: str
-    is_cancelled: bool = False
-    is_draft: bool = False
-
-    @property
-    def is_event(self) -> bool:
-        return self.id.startswith("event:")
-
-    @property
-    def tone(self) -> str:
-        return event_text.GROUP_TONES[self.group]
-
-    @property
-    def last_on(self) -> date:
-        """Return the last date on which the entry is shown."""
-        return event_text.compute_last_date(self.starts_at, self.ends_at)
-
-    @property
-    def hour(self) -> str:
-        """Return the start time, such as « 8 h 30 »; empty for an all-day entry."""
-        return (
-            ""
-            if event_text.is_whole_day(self.starts_at, self.ends_at)
-            else locale_formatting.format_time(self.starts_at.time())
-        )
-
-    @property
-    def sentence(self) -> str:
-        """Return a one-line description of the entry for tooltips and screen readers."""
-        parts = (self.title, event_text.format_long_schedule(self.starts_at, self.ends_at), self.place, self.state.text)
-        return " · ".join(part for part in parts if part)
-
-
-def build_event_entry(row: EventRow) -> EventCalendarEntry:
-    """Convert an event to an entry of the month view and the list."""
-    return EventCalendarEntry(
-        id=f"event:{row.id}",
-        record_id=row.id,
-        title=row.title,
-        second=event_text.format_event_subtitle(row),
-        place=row.place or row.city,
-        group=row.group,
-        kind=row.kind_name,
-        starts_at=row.starts_at,
-        ends_at=row.ends_at,
-        registered=event_text.format_registered_count(row),
-        present=str(row.counts.present) if row.counts.present else "",
-        state=event_text.build_status_pill(row.status),
-        search_key=row.search_key,
-        is_cancelled=row.status in (EventStatus.CANCELLED, EventStatus.POSTPONED),
-        is_draft=row.status is EventStatus.DRAFT,
-    )
-
-
-def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
-    """Convert a meeting to a calendar entry; without an end time it lasts two hours."""
-    starts_at = datetime.combine(row.held_on, row.starts, tzinfo=ZoneInfo(zone))
-    ends_at = starts_at + timedelta(hours=2)
-    if row.ends is not None and row.ends > row.starts:
-        ends_at = datetime.combine(row.held_on, row.ends, tzinfo=ZoneInfo(zone))
-    group = event_text.ASSEMBLY if row.kind in ASSEMBLIES else EventGroup.BODY
-    return EventCalendarEntry(
-        id=f"meeting:{row.id}",
-        record_id=row.id,
-        title=row.title,
-        second="" if row.agenda_count else _("Agenda to complete"),
-        place=row.place or (_("Video conference") if row.has_video else ""),
-        group=group,
-        kind=event_text.format_group_label(group),
-        starts_at=starts_at,
-        ends_at=ends_at,
-        registered="",
-        present="",
-        state=event_text.build_meeting_pill(row.state, is_past=row.is_past),
-        search_key=row.search_key,
-        is_cancelled=row.state is MeetingState.CANCELLED,
-    )
 
 
 def group_entries_by_date(
@@ -178,7 +78,7 @@ class YearCalendar:
     defaults: EventDefaults
     kinds: tuple[EventKindRow, ...]
     rooms: tuple[VenueRow, ...]
-    groups: tuple[CommitteeRow, ...]  # the clubs and commissions
+    groups: tuple[EventOrganiser, ...]
 
     def get_month_entries(self, day: date) -> list[EventCalendarEntry]:
         """Return the entries that overlap the month of ``day``."""
@@ -195,14 +95,11 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
     """Load a year of events and meetings; runs outside the UI thread."""
     # The weeks at both ends of the year show days of its neighbours.
     first, last = date(year, 1, 1) - timedelta(days=7), date(year, 12, 31) + timedelta(days=7)
-    defaults = app.events.defaults()
-    events = [build_event_entry(event) for event in app.events.rows(first, last)]
-    meetings = [
-        build_meeting_entry(meeting, defaults.time_zone)
-        for meeting in app.meetings.meetings()
-        if first <= meeting.held_on <= last
-    ]
-    entries = tuple(sorted([*events, *meetings], key=lambda entry: (entry.starts_at, entry.id)))
+    defaults, features = app.events.defaults(), app.enabled_features
+    loaders = EVENT_ORGANISERS.enabled(features)
+    events = [build_event_entry(row if loaders else replace(row, body="")) for row in app.events.rows(first, last)]
+    others = [entry for load in CALENDAR_ENTRIES.enabled(features) for entry in load(app, first, last)]
+    entries = tuple(sorted([*events, *others], key=lambda entry: (entry.starts_at, entry.id)))
     return YearCalendar(
         year=year,
         entries=entries,
@@ -210,7 +107,7 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
         defaults=defaults,
         kinds=app.events.kinds(),
         rooms=app.events.venues(),
-        groups=tuple(committee for committee in app.committees.committees() if committee.kind in JOINABLE_KINDS),
+        groups=tuple(group for load in loaders for group in load(app)),
     )
 
 

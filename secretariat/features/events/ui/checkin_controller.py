@@ -24,9 +24,9 @@ from secretariat.features.events.rows import (
     RegistrationRow,
 )
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 

@@ -20,7 +20,6 @@ from secretariat.features.events.rows import EventCardHolder, EventDetail, Parti
 from secretariat.features.events.rules import EventState, EventStatus, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.rules.participant_import.person_matching import ParticipantCandidateKind
-from secretariat.features.events.ui import checkin_messages, event_text
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
 from secretariat.features.events.ui.checkin_widgets import (
     CheckInResultBanner,
@@ -30,7 +29,8 @@ from secretariat.features.events.ui.checkin_widgets import (
 )
 from secretariat.features.events.ui.event_and_participant_columns import build_participant_columns, sort_participants
 from secretariat.features.events.ui.participant_actions import ParticipantActions
-from secretariat.features.mobile_checkin.ui.start_button import MobileCheckInButton
+from secretariat.features.events.ui.shared import checkin_messages, event_text
+from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -62,9 +62,9 @@ class EventCheckInPanel(QWidget):
         self.controller = EventCheckInController(context, self.result, self.participant_actions)
         self._suggestions = CheckInSuggestions(self, self.field)
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
-        self.phones = MobileCheckInButton(context)
+        self.tools = [build(context) for build in CHECK_IN_TOOLS.enabled(context.features)]
         self._heading = row((self.title, 1), self.status_label, spacing=0)
-        box.add(row((self._heading, 1), self.phones), self.field, self.namesake_hint, self.result)
+        box.add(row((self._heading, 1), *self.tools), self.field, self.namesake_hint, self.result)
         self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
         self.people = RowTableView(self.model, row_height=44, lead=12, name=_("People"))
         self.people.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
@@ -88,8 +88,9 @@ class EventCheckInPanel(QWidget):
         self._suggestions.arrived.connect(self._check_in)
         self._suggestions.person_chosen.connect(self._add_person)
         self._suggestions.guest_named.connect(self._add_guest)
-        self.phones.returned.connect(self.field.setFocus)
-        self.phones.scanned.connect(self.controller.identify)
+        for tool in self.tools:
+            tool.returned.connect(self.field.setFocus)
+            tool.scanned.connect(self.controller.identify)
         self.controller.done.connect(self._focus_for_next)
         self.controller.refused.connect(self._restore_input)
         self.controller.identified.connect(self._on_identified)
@@ -117,9 +118,10 @@ class EventCheckInPanel(QWidget):
         self.field.setEnabled(detail.row.state is not EventState.CANCELLED)
         self.status_label.setText(self._format_status(detail))
         self.status_label.setVisible(bool(self.status_label.text()))
-        self.phones.set_event(detail.row)
-        directions = QBoxLayout.Direction
-        self._heading.setDirection(directions.LeftToRight if self.phones.isHidden() else directions.TopToBottom)
+        for tool in self.tools:
+            tool.set_event(detail.row)
+        directions, is_alone = QBoxLayout.Direction, all(tool.isHidden() for tool in self.tools)
+        self._heading.setDirection(directions.LeftToRight if is_alone else directions.TopToBottom)
         self.model.replace(sort_participants(detail.registrations, is_over=self._is_over()))
         self._show_people()
 

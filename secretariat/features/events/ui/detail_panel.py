@@ -12,10 +12,10 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
 from secretariat.features.events.rules import EventKind, EventStatus, RegistrationState
-from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext

@@ -15,8 +15,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.features.events.commands import DuplicateEvents
 from secretariat.features.events.rows import EventDefaults
 from secretariat.features.events.rules.repetition import WEEK, move_to_date, move_to_next_season
-from secretariat.features.events.ui.calendar_entries import EventCalendarEntry
 from secretariat.features.events.ui.editor import DatesSummary
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.date_time_fields import DateEdit

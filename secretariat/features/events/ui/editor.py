@@ -19,15 +19,16 @@ from secretariat.core.money import get_currency
 from secretariat.core.routes import EventSettingsRoute
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.date_warnings import check_upcoming_date
-from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import CreateEvent, EditEvent
 from secretariat.features.events.rows import EventDefaults, EventDetail, EventRow
 from secretariat.features.events.rows.kinds_and_venues import EventKindRow
 from secretariat.features.events.rules import EventKind, EventMode, repetition
 from secretariat.features.events.rules.kind_keys_and_labels import build_kind_key
 from secretariat.features.events.rules.repetition import Frequency
-from secretariat.features.events.ui import event_text
-from secretariat.features.events.ui.calendar_entries import EventCalendarEntry, YearCalendar
+from secretariat.features.events.ui.calendar_entries import YearCalendar
+from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS
 from secretariat.features.events.ui.venue_autofill import VenueAutofill
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, column, label
@@ -61,8 +62,8 @@ class DatesSummary(QWidget):
 class EventForm(FormWidget):
     """Hold the fields of an event; the end moves with the start and the postcode fills in the town."""
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, *, has_groups: bool) -> None:
+        super().__init__()
         self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=date.today())
         self._start: datetime | None = None
         self.saved_start_date: date | None = None
@@ -72,10 +73,12 @@ class EventForm(FormWidget):
         self.is_draft = QCheckBox(_("Draft: not announced, counted nowhere"))
         self.add("title", _("Title"), QLineEdit(), required=True)
         required_message = _("This field is required: fill it in.")
-        self.kind, self.group = ComboField(), ComboField()
-        self.add("kind", pgettext("event", "Kind"), self.kind, 4, missing=required_message)
-        self.add("body_id", _("Club or commission"), self.group, 4)
-        self.add("mode", _("Way of taking part"), EnumField(EventMode, event_text.MODES), 4)
+        self.kind, self.group = ComboField(), ComboField(parent=self)
+        self.group.setVisible(has_groups)
+        self.add("kind", pgettext("event", "Kind"), self.kind, 4 if has_groups else 6, missing=required_message)
+        if has_groups:
+            self.add("body_id", _("Club or commission"), self.group, 4)
+        self.add("mode", _("Way of taking part"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
         first, last = (DateEdit(DateTense.COMING, today=self._today) for _field in range(2))
         self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
         self.add("starts", _("Start hour"), TimeEdit(), 2, missing=required_message)
@@ -225,12 +228,12 @@ class EventEditor(RecordEditor):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._detail: EventDetail | None = None
         self._kinds: dict[str, EventKindRow] = {}
-        self._form = EventForm()
+        self._form = EventForm(has_groups=bool(EVENT_ORGANISERS.enabled(context.features)))
         kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
         # keyboard users reach the same page through the settings
         kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._form.fields["kind"].add_link(kinds)
-        for key in ("body_id", "mode"):  # align the fields of this row
+        for key in self._form.fields.keys() & {"body_id", "mode"}:  # align the fields of this row
             self._form.fields[key].title.setMinimumHeight(kinds.sizeHint().height())
         super().__init__(
             self._form,
@@ -251,9 +254,7 @@ class EventEditor(RecordEditor):
         """Open the form of a new event on a date, optionally for a club; a saved draft is restored."""
         self._detail = None
         group = next((candidate for candidate in agenda.groups if candidate.id == body_id), None)
-        default_kind = EventKind.OTHER
-        if group is not None:
-            default_kind = EventKind.CLUB if group.kind is CommitteeKind.CLUB else EventKind.COMMISSION
+        default_kind = group.kind if group else EventKind.OTHER
         offered = [kind.id for kind in agenda.kinds if kind.is_offered]
         start = datetime.combine(day, _DEFAULT_START)
         end = start + _DEFAULT_DURATION
@@ -307,6 +308,8 @@ class EventEditor(RecordEditor):
             arguments |= {"kind": kind.kind, "kind_id": kind.kind_id}
         if self._detail is None:
             return CreateEvent(**arguments, is_draft=self._form.is_draft.isChecked())
+        if "body_id" not in values:  # the field is not shown, and its value must not be lost
+            arguments["body_id"] = self._detail.row.body_id
         return EditEvent(**arguments, event_id=self._detail.row.id, version=self._detail.row.version)
 
 

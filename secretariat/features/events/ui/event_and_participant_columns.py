@@ -8,8 +8,8 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rows.participant_sorting import last_name_sort_key
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.ui import event_text
-from secretariat.features.events.ui.calendar_entries import EventCalendarEntry
+from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui.widgets.table_column import TableColumn
 
 _STATE_ICONS = {

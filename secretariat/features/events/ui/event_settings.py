@@ -12,7 +12,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.events.commands.event_kinds import SaveEventKind
 from secretariat.features.events.rows.kinds_and_venues import EventKindRow
 from secretariat.features.events.rules import EventGroup
-from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection

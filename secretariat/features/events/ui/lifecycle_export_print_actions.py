@@ -11,14 +11,14 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import CommitteeRoute
-from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.events.commands import PostponeEvent
 from secretariat.features.events.rows import EventDetail
-from secretariat.features.events.rules import EventState, EventStatus
-from secretariat.features.events.ui import open_badge_and_checkin_dialogs as attendance_dialog_launchers
-from secretariat.features.events.ui.calendar_entries import EventCalendarEntry
+from secretariat.features.events.rules import EventGroup, EventState, EventStatus
+from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
+from secretariat.features.events.ui.shared.hookspecs import EventOrganiser
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
@@ -42,7 +42,7 @@ class EventActions(QObject):
     def _app(self) -> Application:
         return self._context.opened
 
-    def build_menu(self, detail: EventDetail, edit: Callable[[], None]) -> QMenu:
+    def build_menu(self, detail: EventDetail, edit: Callable[[], None], groups: Sequence[EventOrganiser] = ()) -> QMenu:
         """Build the menu of the actions available in an event's current state."""
         app, event = self._app, detail.row
         menu = PlainMenu(self._page)
@@ -61,9 +61,8 @@ class EventActions(QObject):
 
         add_action(_("Edit"), "edit", edit)
         add_action(_("Duplicate…"), "copy", lambda: self.repeat_requested.emit([event.id]))
-        if event.body_id is not None:
-            page = CommitteeRoute(body_id=event.body_id)
-            add_action(_("Page of “{name}”", name=event.body), "people", lambda: self._context.go_to(page))
+        for group in (group for group in groups if group.id == event.body_id):
+            add_action(_("Page of “{name}”", name=group.name), "people", partial(self._context.go_to, group.route))
         if event.state is EventState.DRAFT:
             add_action(_("Open registrations"), "check", lambda: self._run_on_event(app.events.open_event, detail))
         elif event.state in (EventState.CANCELLED, EventState.POSTPONED):
@@ -77,11 +76,14 @@ class EventActions(QObject):
         if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
             add_action(_("Postpone without a date"), "pause", lambda: self._postpone(detail))
         menu.addSeparator()
-        for entry in (
-            *self.participant_actions.iter_event_actions(detail),
-            *attendance_dialog_launchers.iter_attendance_actions(self._page, self._context, detail),
-        ):
+        for entry in self.participant_actions.iter_event_actions(detail):
             add_action(*entry)
+        add_action(_("Badges…"), "card", lambda: open_badges(self._page, self._context, detail))
+        if event.group is EventGroup.TRAINING or event.starts_on != event.ends_on:
+            add_action(_("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail))
+        for tool in self._page.findChildren(CheckInTool):
+            for entry in tool.list_menu_entries():
+                add_action(*entry)
         menu.addSeparator()
         if event.state is not EventState.CANCELLED:
             add_action(_("Cancel the event"), "x", lambda: self.cancel([event.id]))
@@ -90,7 +92,7 @@ class EventActions(QObject):
         return menu
 
     def add_bulk_actions(
-        self, menu: QMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[CommitteeRow]
+        self, menu: QMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[EventOrganiser]
     ) -> None:
         """Add the actions for several selected entries to a menu, ignoring meetings."""
         events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]

@@ -7,9 +7,9 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
 from secretariat.features.events.ui.month_view import MonthView
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend

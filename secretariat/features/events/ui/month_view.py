@@ -25,11 +25,8 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months, clamp_date
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.events.ui.calendar_entries import (
-    EventCalendarEntry,
-    group_entries_by_date,
-    shorten_similar_titles,
-)
+from secretariat.features.events.ui.calendar_entries import group_entries_by_date, shorten_similar_titles
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 

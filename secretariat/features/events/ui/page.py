@@ -13,11 +13,9 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
-from secretariat.core.routes import EventRoute, MeetingRoute, NewEventRoute, Route
+from secretariat.core.routes import EventRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
-from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.calendar_entries import (
-    EventCalendarEntry,
     YearCalendar,
     filter_entries_by_group,
     find_next_event,
@@ -26,6 +24,8 @@ from secretariat.features.events.ui.calendar_entries import (
 )
 from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
 from secretariat.features.events.ui.lifecycle_export_print_actions import EventActions
+from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.side_panel_switching import EventsPageBase
 from secretariat.features.events.ui.view_and_filter_toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.barcode_scanner import ScanHandler
@@ -137,7 +137,9 @@ class EventsPage(EventsPageBase, ScanHandler):
         """Return the selected event's title and action menu, or None if it is not loaded."""
         if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
             return None
-        return detail.row.title, self.record_actions.build_menu(detail, self.edit_record)
+        return detail.row.title, self.record_actions.build_menu(
+            detail, self.edit_record, self._loaded.groups if self._loaded else ()
+        )
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
@@ -281,8 +283,8 @@ class EventsPage(EventsPageBase, ScanHandler):
         kind, _colon, number = entry_id.partition(":")
         if kind == "event":
             self._choose(int(number))
-        else:
-            self.context.go_to(MeetingRoute(int(number)))
+        elif self._loaded is not None:
+            self.context.go_to(next(entry.route for entry in self._loaded.entries if entry.id == entry_id))
 
     def _enter_entry(self, entry_id: str) -> None:
         """Open an entry, and focus its check-in field only once its own participants are loaded."""

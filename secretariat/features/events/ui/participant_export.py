@@ -13,8 +13,8 @@ from secretariat.features.events.rules.catering_counts import (
     list_form_questions,
 )
 from secretariat.features.events.rules.ticket_prices_and_balances import is_affirmative_answer
-from secretariat.features.events.ui import event_text
 from secretariat.features.events.ui.event_and_participant_columns import sort_participants
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.list_export import ExportableList
 from secretariat.ui.widgets.table_column import TableColumn
 

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.events.rows import YearCounts
-from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -17,6 +16,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
 from secretariat.features.members.importing import column_mapping as mappings
 from secretariat.features.members.importing.column_mapping import MemberColumnMapping, compute_layout_signature
 from secretariat.features.members.importing.exact_matching import MERGED_LINES_KEY
@@ -41,9 +41,8 @@ _MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported ag
 class MemberImportService:
     """Read files of members and import them atomically, as one step."""
 
-    def __init__(self, store: Store, *, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:
+    def __init__(self, store: Store) -> None:
         self._store = store
-        self._are_of_tickets = are_of_tickets
 
     @pause_gc()
     def read_source(
@@ -72,7 +71,7 @@ class MemberImportService:
             progress=progress,
         )
         table, digest = file.table or build_vcard_table(file.cards), file.digest
-        if not payers and self._are_of_tickets(table.headers):
+        if not payers and any(are_tickets(table.headers) for are_tickets in TICKET_LIST_CHECKS.all()):
             message = N_("This file holds tickets, not members: its place is Events, or “secretariat events import”.")
             raise TicketListError(message)
         with self._store.read() as unit:

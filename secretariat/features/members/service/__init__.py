@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import date
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import counter
-from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.queries import load_statutes_on
@@ -24,7 +23,7 @@ from secretariat.features.members.commands import (
     Readmit,
     SetHeadcount,
 )
-from secretariat.features.members.hookspecs import WRITE_OFF_DEBTS
+from secretariat.features.members.hookspecs import ADD_TASKS, WRITE_OFF_DEBTS
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
@@ -64,10 +63,7 @@ _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
 class MembersService(ContactActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions):
-    """Add, edit and end members, their contacts, categories, colleges and domains of competence.
-
-    ``add_tasks`` creates tasks for a party.
-    """
+    """Add, edit and end members, their contacts, categories, colleges and domains of competence."""
 
     categories = query_method(queries.load_categories)
     colleges = query_method(queries.load_colleges)
@@ -76,15 +72,6 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
     active_ids = query_method(load_active_member_ids)
     survivors = query_method(load_merge_survivors)
     duplicates = query_method(find_duplicate_members)
-
-    def __init__(
-        self,
-        store: Store,
-        *,
-        add_tasks: Callable[[WriteUnit, int, Tasks], None] = lambda *_args: None,
-    ) -> None:
-        super().__init__(store)
-        self._add_tasks = add_tasks
 
     def member(self, party_id: int, on: date | None = None) -> MemberDetail:
         """Return a member's full record, with contact roles as of ``on`` (default: today)."""
@@ -124,8 +111,8 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
             if command.state is State.ACTIVE:
                 self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
             party_id = insert_members(unit, [command], self._today(unit))[0]
-            if tasks:
-                self._add_tasks(unit, party_id, tasks)
+            for add_tasks in ADD_TASKS.all() if tasks else ():
+                add_tasks(unit, party_id, tasks)
             return party_id
 
     def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:
@@ -142,8 +129,8 @@ class MembersService(ContactActions, CategoryAndCollegeActions, SavedListService
             party = edit_party(unit, command)
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
-            if tasks:
-                self._add_tasks(unit, party.id, tasks)
+            for add_tasks in ADD_TASKS.all() if tasks else ():
+                add_tasks(unit, party.id, tasks)
             unit.label(N_("Member {name} changed"), name=party.name)
 
     def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:

@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.rows import EventRow, PromotedParticipant
-from secretariat.features.events.ui.checkin_messages import build_promotion_message
+from secretariat.features.events.ui.shared.checkin_messages import build_promotion_message
 from secretariat.features.mobile_checkin.server import MobileCheckInServer
 from secretariat.net.local_web_server import is_local_address
 from secretariat.pdf.qr import QUIET_MODULES, qr_code

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
-
 from secretariat.core.i18n import _
 from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventState
+from secretariat.features.events.rules import EventState, EventStatus
+from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, row, set_shown
 
@@ -18,21 +17,17 @@ if TYPE_CHECKING:
     from secretariat.features.mobile_checkin.ui.qr_code_window import MobileCheckInWindow
 
 
-def can_start_mobile_checkin(context: UiContext, event: EventRow) -> bool:
+def _can_start(context: UiContext, event: EventRow) -> bool:
     """Return whether the file is writable and the event is neither cancelled nor postponed."""
     is_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
     return context.app is not None and not context.app.store.is_read_only and not is_off
 
 
-class MobileCheckInButton(QWidget):
+class MobileCheckInButton(CheckInTool):
     """Start mobile check-in; visible on the event's dates and while its window is open.
 
-    Destroying the button stops all servers. ``returned`` is emitted when the user leaves such a window; ``scanned``
-    forwards a code scanned in it.
+    Destroying the button stops all servers.
     """
-
-    returned = Signal()
-    scanned = Signal(str)
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
@@ -51,7 +46,13 @@ class MobileCheckInButton(QWidget):
         window = self.windows.get(event.id)
         self.button.setText(_("The door is open") if window and window.server else _("Open the door"))
         is_today = event.starts_on <= self._context.today() <= event.ends_on
-        set_shown(self, window is not None or (is_today and can_start_mobile_checkin(self._context, event)))
+        set_shown(self, window is not None or (is_today and _can_start(self._context, event)))
+
+    def list_menu_entries(self) -> list[tuple[str, str, Callable[[], object]]]:
+        """Offer mobile check-in before the event's date too, so that it can be tried."""
+        if self._event is None or self._event.status is EventStatus.HELD or not _can_start(self._context, self._event):
+            return []
+        return [(_("Open the door to telephones…"), "phone", self.open_mobile_checkin)]
 
     def open_mobile_checkin(self) -> None:
         """Start mobile check-in for the event, or raise its window if it is already open."""

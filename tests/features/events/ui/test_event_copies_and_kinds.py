@@ -119,7 +119,7 @@ def test_several_lines_are_duplicated_given_to_a_club_or_cancelled_at_once(
     page.list.setFocus()
     hands.press("Ctrl+A")
     menu = page.list.create_context_menu(page.list.selected_rows())
-    page.record_actions.add_bulk_actions(menu, page.list.selected_rows(), app.committees.committees())
+    page.record_actions.add_bulk_actions(menu, page.list.selected_rows(), page._loaded.groups)
     next(action for action in menu.findChild(QMenu).actions() if action.text() == "Club RH").trigger()
     hands.wait()
     hands.press("Del")
@@ -180,3 +180,22 @@ def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
     assert [(row.title, row.kind) for row in app.events.load_committee_events(club)][1:] == [
         ("Club RH", EventKind.CLUB)
     ]
+
+
+def test_clubs_and_phones_switched_off_show_nothing_and_an_event_keeps_its_club(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
+    (event_id,) = add_events(app, build_event(NOW.date(), "Paie", at=time(18), body_id=club))
+    for name in ("volunteering", "mobile_checkin"):
+        app.association.set_feature_enabled(name, False)
+    hands.wait()
+    page = at_event(window, hands, event_id)
+    entries = " ".join(action.text() for action in page.build_current_record_menu()[1].actions())
+    assert ("Club RH" in entries, "téléphones" in entries, page.panel.check_in.tools) == (False, False, [])
+    assert [entry.second for entry in page.model.filtered_rows()] == [""]
+    page.edit_record()
+    assert "body_id" not in page.editor.form.fields
+    hands.type("Congés")
+    hands.press("Ctrl+Return")
+    assert (app.events.detail(event_id).row.title, app.events.detail(event_id).row.body_id) == ("Congés", club)

@@ -50,13 +50,13 @@ def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Screen]
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
     shown = show(qtbot, app_theme, app)
     yield shown
-    shown.page.panel.check_in.phones.close_keeping()
+    shown.page.panel.check_in.tools[0].close_keeping()
 
 
 def open_door(screen: Screen, hands: SimulatedUser) -> MobileCheckInWindow:
-    hands.click(screen.page.panel.check_in.phones.button)
+    hands.click(screen.page.panel.check_in.tools[0].button)
     screen.settle()
-    (window,) = screen.page.panel.check_in.phones.windows.values()
+    (window,) = screen.page.panel.check_in.tools[0].windows.values()
     return window
 
 
@@ -82,12 +82,12 @@ def test_the_door_listens_as_long_as_its_window_is_open(
     for looked_at in (assert_accessible, assert_no_cut_text, assert_within_reach):
         looked_at(window)
     hands.press("Esc")
-    assert (door.is_open, panel.check_in.phones.button.text()) == (True, "La porte est ouverte")
+    assert (door.is_open, panel.check_in.tools[0].button.text()) == (True, "La porte est ouverte")
     assert panel.check_in.field.hasFocus()
     assert open_door(screen, hands) is window
     hands.click(window.close_button)
     assert_nothing_listens(door)
-    assert panel.check_in.phones.button.text() == "Ouvrir la porte"
+    assert panel.check_in.tools[0].button.text() == "Ouvrir la porte"
 
 
 def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
@@ -130,7 +130,7 @@ def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
 
 def test_no_door_outlives_its_association(opened: MainWindow) -> None:
     page, detail = find_training(opened)
-    button = page.panel.check_in.phones
+    button = page.panel.check_in.tools[0]
     button.set_event(detail.row)
     button.open_mobile_checkin()
     settle(opened)

@@ -25,10 +25,10 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAnswers,
     ParticipantImportStep,
 )
-from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.participant_import.column_mapping import ParticipantColumnsPane
 from secretariat.features.events.ui.participant_import.dialog_layout import ALL, FILTERS, NEW, ParticipantImportFrame
 from secretariat.features.events.ui.participant_import.preview_table import rank_step_urgency
+from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext

@@ -14,7 +14,7 @@ from secretariat.features.events.rows import (
     RegistrationResult,
 )
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.ui import event_text
+from secretariat.features.events.ui.shared import event_text
 
 
 class CheckInMessage(NamedTuple):

@@ -10,7 +10,6 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
-from secretariat.features.meetings.rules import MeetingState
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 ASSEMBLY = "assembly"
@@ -88,21 +87,6 @@ def build_status_pill(status: EventStatus) -> PillSpec:
     }
     text, tone, sign = states[status]
     return PillSpec(text=text, tone=tone, sign=sign)
-
-
-def build_meeting_pill(state: MeetingState, *, is_past: bool) -> PillSpec:
-    """Return the status pill of a meeting shown in the event calendar."""
-    if state is MeetingState.DRAFT:
-        return PillSpec(text=_("To convene"), tone="bad" if not is_past else "neutral", sign="act")
-    if state is MeetingState.CONVENED and not is_past:
-        return PillSpec(text=_("Convened"), tone="ok", sign="done")
-    if state is MeetingState.QUORUM_FAILED:
-        return PillSpec(text=_("No quorum"), tone="warn", sign="act")
-    if state is MeetingState.OPEN:
-        return build_status_pill(EventStatus.RUNNING)
-    if state is MeetingState.CANCELLED:
-        return build_status_pill(EventStatus.CANCELLED)
-    return build_status_pill(EventStatus.HELD)
 
 
 def is_whole_day(starts_at: datetime, ends_at: datetime) -> bool:

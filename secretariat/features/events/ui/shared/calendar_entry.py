@@ -1,0 +1,85 @@
+"""Define an entry of the month view and the event list."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from secretariat.core import locale_formatting
+from secretariat.core.routes import EventRoute, Route
+from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.ui.shared import event_text
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventCalendarEntry:
+    """Hold an event or meeting for display; ``id`` is like ``event:12``, times are local and aware."""
+
+    id: str
+    record_id: int
+    route: Route
+    title: str
+    second: str
+    place: str
+    group: str
+    kind: str
+    starts_at: datetime
+    ends_at: datetime
+    registered: str
+    present: str
+    state: PillSpec
+    search_key: str
+    is_cancelled: bool = False
+    is_draft: bool = False
+
+    @property
+    def is_event(self) -> bool:
+        return self.id.startswith("event:")
+
+    @property
+    def tone(self) -> str:
+        return event_text.GROUP_TONES[self.group]
+
+    @property
+    def last_on(self) -> date:
+        """Return the last date on which the entry is shown."""
+        return event_text.compute_last_date(self.starts_at, self.ends_at)
+
+    @property
+    def hour(self) -> str:
+        """Return the start time, such as « 8 h 30 »; empty for an all-day entry."""
+        return (
+            ""
+            if event_text.is_whole_day(self.starts_at, self.ends_at)
+            else locale_formatting.format_time(self.starts_at.time())
+        )
+
+    @property
+    def sentence(self) -> str:
+        """Return a one-line description of the entry for tooltips and screen readers."""
+        parts = (self.title, event_text.format_long_schedule(self.starts_at, self.ends_at), self.place, self.state.text)
+        return " · ".join(part for part in parts if part)
+
+
+def build_event_entry(row: EventRow) -> EventCalendarEntry:
+    """Convert an event to an entry of the month view and the list."""
+    return EventCalendarEntry(
+        id=f"event:{row.id}",
+        record_id=row.id,
+        route=EventRoute(row.id),
+        title=row.title,
+        second=event_text.format_event_subtitle(row),
+        place=row.place or row.city,
+        group=row.group,
+        kind=row.kind_name,
+        starts_at=row.starts_at,
+        ends_at=row.ends_at,
+        registered=event_text.format_registered_count(row),
+        present=str(row.counts.present) if row.counts.present else "",
+        state=event_text.build_status_pill(row.status),
+        search_key=row.search_key,
+        is_cancelled=row.status in (EventStatus.CANCELLED, EventStatus.POSTPONED),
+        is_draft=row.status is EventStatus.DRAFT,
+    )

@@ -1,0 +1,38 @@
+"""Declare the hooks through which other features add to the calendar, the event form and the check-in panel."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING
+
+from secretariat.core.registry import Hook
+from secretariat.core.routes import Route
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.events.rules import EventKind
+    from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+    from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
+    from secretariat.ui.context import UiContext
+
+CALENDAR_ENTRIES: Hook[Callable[[Application, date, date], Iterable[EventCalendarEntry]]] = Hook()
+"""Load, in a worker thread, what the calendar shows beside the events from one date to another, both included."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventOrganiser:
+    """Describe a club or commission. ``kind`` is the default for its events, and ``route`` opens its page."""
+
+    id: int
+    name: str
+    kind: EventKind
+    route: Route
+
+
+EVENT_ORGANISERS: Hook[Callable[[Application], Iterable[EventOrganiser]]] = Hook()
+"""Load the groups that an event can belong to. If no feature offers any, the event form has no such field."""
+
+CHECK_IN_TOOLS: Hook[Callable[[UiContext], CheckInTool]] = Hook()
+"""Build a widget for the heading of the check-in panel."""

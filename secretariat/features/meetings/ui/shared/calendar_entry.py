@@ -1,0 +1,57 @@
+"""Show meetings in the calendar of events."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from secretariat.core.i18n import _
+from secretariat.core.routes import MeetingRoute
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.events.rules import EventGroup, EventStatus
+from secretariat.features.events.ui.shared import event_text
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.meetings.rows import MeetingRow
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+
+
+def _build_pill(state: MeetingState, *, is_past: bool) -> PillSpec:
+    """Return the status pill of a meeting shown in the event calendar."""
+    if state is MeetingState.DRAFT:
+        return PillSpec(text=_("To convene"), tone="bad" if not is_past else "neutral", sign="act")
+    if state is MeetingState.CONVENED and not is_past:
+        return PillSpec(text=_("Convened"), tone="ok", sign="done")
+    if state is MeetingState.QUORUM_FAILED:
+        return PillSpec(text=_("No quorum"), tone="warn", sign="act")
+    if state is MeetingState.OPEN:
+        return event_text.build_status_pill(EventStatus.RUNNING)
+    if state is MeetingState.CANCELLED:
+        return event_text.build_status_pill(EventStatus.CANCELLED)
+    return event_text.build_status_pill(EventStatus.HELD)
+
+
+def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
+    """Convert a meeting to a calendar entry; without an end time it lasts two hours."""
+    starts_at = datetime.combine(row.held_on, row.starts, tzinfo=ZoneInfo(zone))
+    ends_at = starts_at + timedelta(hours=2)
+    if row.ends is not None and row.ends > row.starts:
+        ends_at = datetime.combine(row.held_on, row.ends, tzinfo=ZoneInfo(zone))
+    group = event_text.ASSEMBLY if row.kind in ASSEMBLIES else EventGroup.BODY
+    return EventCalendarEntry(
+        id=f"meeting:{row.id}",
+        record_id=row.id,
+        route=MeetingRoute(row.id),
+        title=row.title,
+        second="" if row.agenda_count else _("Agenda to complete"),
+        place=row.place or (_("Video conference") if row.has_video else ""),
+        group=group,
+        kind=event_text.format_group_label(group),
+        starts_at=starts_at,
+        ends_at=ends_at,
+        registered="",
+        present="",
+        state=_build_pill(row.state, is_past=row.is_past),
+        search_key=row.search_key,
+        is_cancelled=row.state is MeetingState.CANCELLED,
+    )
