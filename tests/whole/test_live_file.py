@@ -18,6 +18,7 @@ import secretariat.core.lock_preserving_file_reads
 import secretariat.core.logging_setup
 import secretariat.core.postcode_lookup
 import secretariat.core.sandbox
+import secretariat.core.search_query
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
 import secretariat.core.workstation_settings
@@ -45,7 +46,6 @@ import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.mobile_checkin.web_page
 import secretariat.features.privacy.service.answer_access_request
-import secretariat.features.search.rules.query_parser
 import secretariat.features.search.ui.open_document
 import secretariat.formats.eml_writer
 import secretariat.formats.icalendar_writer
@@ -112,7 +112,7 @@ OPENERS = {
     secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.service.answer_access_request: "a new file, made by replacing",
-    secretariat.features.search.rules.query_parser: "the synonyms of the program",
+    secretariat.core.search_query: "the synonyms of the program",
     secretariat.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",
     secretariat.db.verified_copy: "a file that does not exist yet",

@@ -12,6 +12,7 @@ from secretariat.features.accounting import FEATURE
 from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
@@ -99,3 +100,15 @@ PAGES.add(
     PageSpec(key="accountant", tab=Tab.DUES, label=N_("Accountant"), routes=(AccountingRoute,), load=_load_page),
     order=50,
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=40)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("File for the accountant"),
+            keywords=N_("accounts FEC journal entries lock unlock closing"),
+            icon="lock",
+            route=AccountingRoute(),
+        )
+    ]

@@ -14,6 +14,7 @@ from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import UNDO_GUARDS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -92,3 +93,15 @@ def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.bank.service import BankService
 
     return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=35)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Statement of the bank"),
+            keywords=N_("statements import match matching HelloAsso"),
+            icon="bank",
+            route=BankLinesRoute(),
+        )
+    ]

@@ -8,7 +8,13 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.routes import ChartersRoute, ComposerRoute, RequestSignaturesRoute, SendSignatureCertificatesRoute
+from secretariat.core.routes import (
+    ChartersRoute,
+    ComposerRoute,
+    NewCharterSignatureRoute,
+    RequestSignaturesRoute,
+    SendSignatureCertificatesRoute,
+)
 from secretariat.features.charters import FEATURE
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
@@ -24,7 +30,9 @@ from secretariat.hookspecs.member_directory import (
     MemberDateSource,
     MemberRecordSection,
 )
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -149,3 +157,28 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
 
 
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=95)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Pledges"),
+            keywords=N_("charter manifesto signatories versions wall certificate"),
+            icon="sign",
+            route=ChartersRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Record the signature"),
+            keywords=N_("charter manifesto sign signed"),
+            icon="sign",
+            route=NewCharterSignatureRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=75)
+def _iter_charter_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.charters.search import iter_charter_entries
+
+    return iter_charter_entries(session, now, today)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -11,11 +12,15 @@ from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
@@ -78,3 +83,22 @@ PAGES.add(
     ),
     order=20,
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=80)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Bodies and mandates"),
+            keywords=N_("body board bureau officers president elected commission"),
+            icon="people",
+            route=CommitteesRoute(),
+        )
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=25)
+def _iter_committee_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.committees.search import iter_committee_entries
+
+    return iter_committee_entries(session, now, today)

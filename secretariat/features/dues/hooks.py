@@ -12,9 +12,14 @@ from secretariat.core.routes import (
     ComposerRoute,
     DuesRoute,
     DuesScalesRoute,
+    HeadcountsRoute,
     LateDuesRoute,
+    NewCampaignRoute,
+    NewDepositSlipRoute,
+    NewPaymentRoute,
     PaymentsRoute,
     RequestHeadcountsRoute,
+    Route,
     SendDuesCallRoute,
     SendDuesCertificatesRoute,
     SendDuesCorrectionsRoute,
@@ -32,7 +37,9 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -243,3 +250,70 @@ MAILING_TOPICS.add(
     ),
 )
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="payment"))
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=30)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Record a payment"),
+            keywords=N_("payments cheques transfers cash receipts paid"),
+            icon="euro",
+            route=NewPaymentRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("Payments"),
+            keywords=N_("list received cancel refund receipts"),
+            icon="list",
+            route=PaymentsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Campaign"), keywords=N_("dues year called certificates"), icon="euro", route=DuesRoute()
+        ),
+        PaletteCommand(
+            title=N_("Cheque deposit"), keywords=N_("slips bank pile"), icon="cheque", route=NewDepositSlipRoute()
+        ),
+        PaletteCommand(
+            title=N_("Call the dues of a year"),
+            keywords=N_("calls campaign invoices"),
+            icon="mail",
+            route=NewCampaignRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Remind those who are late"),
+            keywords=N_("reminders remind"),
+            icon="send",
+            route=SendRemindersRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("Late dues"), keywords=N_("late unpaid owed debts to collect"), icon="alert", route=LateDuesRoute()
+        ),
+        PaletteCommand(
+            title=N_("Scale of dues"),
+            keywords=N_("scales prices amounts brackets rates"),
+            icon="table",
+            route=DuesScalesRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Headcounts"),
+            keywords=N_("headcounts employees answers brackets correct calls"),
+            icon="people",
+            route=HeadcountsRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=80)
+def _iter_payment_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.dues.search import iter_payment_entries
+
+    return iter_payment_entries(session, now, today)
+
+
+@PALETTE_DETAILS.implement(FEATURE)
+def _load_overdue_details(app: Application) -> dict[Route, str]:
+    from secretariat.features.dues.search import load_overdue_details
+
+    return load_overdue_details(app)

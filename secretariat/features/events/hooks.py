@@ -10,7 +10,14 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, ngettext
-from secretariat.core.routes import ComposerRoute, EventRoute, EventSettingsRoute, EventsRoute, WriteToParticipantsRoute
+from secretariat.core.routes import (
+    ComposerRoute,
+    EventRoute,
+    EventSettingsRoute,
+    EventsRoute,
+    NewEventRoute,
+    WriteToParticipantsRoute,
+)
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
@@ -29,7 +36,9 @@ from secretariat.hookspecs.dashboard import (
 )
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
@@ -226,3 +235,106 @@ MAILING_TOPICS.add(
         find_route=lambda mailing: EventRoute(mailing.about_id) if mailing.about_id else None,
     ),
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=50)
+def _list_palette_commands() -> list[PaletteCommand]:
+    event_steps = N_("Choose the event, then “⋯”")
+    participant_steps = N_("Choose the event, then right-click the person")
+    return [
+        PaletteCommand(
+            title=N_("Paste or import participants"),
+            keywords=N_("list tickets HelloAsso Eventbrite file registrations"),
+            icon="upload",
+            route=EventsRoute(),
+            instructions=event_steps,
+        ),
+        PaletteCommand(
+            title=N_("Export the participants, list for the caterer"),
+            keywords=N_("registered Excel meals"),
+            icon="download",
+            route=EventsRoute(),
+            instructions=event_steps,
+        ),
+        PaletteCommand(
+            title=N_("Participants and waiting list"),
+            keywords=N_("unregister withdraw registration"),
+            icon="people",
+            route=EventsRoute(),
+            instructions=participant_steps,
+        ),
+        PaletteCommand(
+            title=N_("Places to be paid or refunded"),
+            keywords=N_("unpaid place ticket"),
+            icon="euro",
+            route=EventsRoute(),
+            instructions=participant_steps,
+        ),
+        PaletteCommand(
+            title=N_("Certificates of a training"),
+            keywords=N_("attestation of attendance half-days trainees"),
+            icon="sign",
+            route=EventsRoute(),
+            instructions=event_steps,
+        ),
+        PaletteCommand(
+            title=N_("New event"),
+            keywords=N_("events breakfast training conference invitations"),
+            icon="calendar",
+            route=NewEventRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("Repeat or duplicate events"),
+            keywords=N_("events copy duplicate repeat series programme year"),
+            icon="copy",
+            route=EventsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Door and badges of an event"),
+            icon="door",
+            route=EventsRoute(),
+            keywords=N_("check in telephones registered participants certificate half-days"),
+        ),
+        PaletteCommand(
+            title=N_("Kinds of event"),
+            keywords=N_("sorts closings holidays season"),
+            icon="settings",
+            route=EventSettingsRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=35)
+def _iter_event_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.events.search import iter_event_entries
+
+    return iter_event_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=50)
+def _iter_remark_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.events.search import iter_remark_entries
+
+    return iter_remark_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=55)
+def _iter_guest_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.events.search import iter_guest_entries
+
+    return iter_guest_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=85)
+def _iter_ticket_payment_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.events.search import iter_ticket_payment_entries
+
+    return iter_ticket_payment_entries(session, now, today)
+
+
+@PALETTE_SUGGESTIONS.implement(FEATURE, order=20)
+def _iter_reminder_suggestions(app: Application) -> Iterable[PaletteSuggestion]:
+    from secretariat.features.events.search import iter_reminder_suggestions
+
+    return iter_reminder_suggestions(app)

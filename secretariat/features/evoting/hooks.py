@@ -10,6 +10,7 @@ from secretariat.features.evoting import FEATURE, VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 
 if TYPE_CHECKING:
     from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
@@ -58,3 +59,15 @@ MEETING_TOOLS.add(
         file_extensions=VOTE_FILE_EXTENSIONS,
     ),
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=65)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Online vote"),
+            icon="vote",
+            route=OnlineVotingRoute(),
+            keywords=N_("prepare take in votes electronic postal Belenios Balotilo LimeSurvey"),
+        )
+    ]

@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import datetime
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import GrantsRoute
+from secretariat.core.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.grants import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
@@ -113,3 +117,28 @@ def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.grants.service import GrantsService
 
     return iter_grant_todos(app.service(GrantsService).deadlines(), now.date())
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=45)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Subsidies"),
+            keywords=N_("grants funders convention financial account dossier cerfa expenses"),
+            icon="folder",
+            route=GrantsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("New request for a subsidy"),
+            keywords=N_("grants funders ask"),
+            icon="folder",
+            route=NewGrantRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=65)
+def _iter_grant_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.grants.search import iter_grant_entries
+
+    return iter_grant_entries(session, now, today)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -15,7 +15,9 @@ from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorke
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import (
     DIALOGS,
     FILE_OPENERS,
@@ -33,6 +35,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from PySide6.QtWidgets import QWidget
+    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
@@ -169,3 +172,22 @@ def _get_sender(context: UiContext) -> BackgroundWorker:
     from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 
     return context.shared(BackgroundMailSender)
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=20)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Models"), keywords=N_("model templates texts wording"), icon="edit", route=TemplatesRoute()
+        ),
+        PaletteCommand(
+            title=N_("Mailings"), keywords=N_("outbox sent drafts begun letters"), icon="send", route=MailRoute()
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=95)
+def _iter_mailing_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.mail.search import iter_mailing_entries
+
+    return iter_mailing_entries(session, now, today)

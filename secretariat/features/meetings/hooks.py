@@ -10,12 +10,16 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import (
+    AttendanceSheetRoute,
+    CertifiedExtractRoute,
     ComposerRoute,
     DecisionsRoute,
     LiveMeetingRoute,
     MeetingRoute,
     MeetingsRoute,
+    MeetingStep,
     MinuteBookRoute,
+    NewMeetingRoute,
     SendConvocationRoute,
     SendMinutesRoute,
     StatuteSettingsRoute,
@@ -40,7 +44,9 @@ from secretariat.hookspecs.dashboard import (
 )
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, STORED_FILES, SearchEntry, StoredFile
 from secretariat.hookspecs.window import (
     DIALOGS,
     MENU_ENTRIES,
@@ -401,3 +407,102 @@ def _load_calendar_entries(app: Application, first: date, last: date) -> list[Ev
 
     zone = str(app.zone)
     return [build_meeting_entry(row, zone) for row in app.meetings.meetings() if first <= row.held_on <= last]
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=60)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("New meeting"),
+            keywords=N_("meetings assembly general board AGM"),
+            icon="meeting",
+            route=NewMeetingRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Convocations"),
+            keywords=N_("convocation convene invitations notice"),
+            icon="mail",
+            route=MeetingRoute(step=MeetingStep.CONVENE),
+        ),
+        PaletteCommand(
+            title=N_("Proxies"),
+            keywords=N_("proxy pouvoirs represented holder"),
+            icon="people",
+            route=MeetingRoute(step=MeetingStep.PROXIES),
+        ),
+        PaletteCommand(
+            title=N_("Electoral roll"),
+            keywords=N_("voters voting list who votes"),
+            icon="vote",
+            route=MeetingRoute(step=MeetingStep.ROLL),
+        ),
+        PaletteCommand(
+            title=N_("Attendance sheet"),
+            keywords=N_("sign presence present signatures"),
+            icon="sign",
+            route=AttendanceSheetRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Minutes"),
+            keywords=N_("report PV write up"),
+            icon="note",
+            route=MeetingRoute(step=MeetingStep.MINUTES),
+        ),
+        PaletteCommand(
+            title=N_("Certified extract"),
+            keywords=N_("extracts resolution bank certify"),
+            icon="sign",
+            route=CertifiedExtractRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Decisions"), keywords=N_("decision follow up actions to do"), icon="check", route=DecisionsRoute()
+        ),
+        PaletteCommand(
+            title=N_("Register of minutes"),
+            keywords=N_("registers seal sealed"),
+            icon="folder",
+            route=MinuteBookRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=10)
+def _iter_decision_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.meetings.search import iter_decision_entries
+
+    return iter_decision_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=15)
+def _iter_stored_minutes_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.meetings.search import iter_stored_minutes_entries
+
+    return iter_stored_minutes_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=20)
+def _iter_meeting_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.meetings.search import iter_meeting_entries
+
+    return iter_meeting_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=100)
+def _iter_generated_minutes_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.meetings.search import iter_generated_minutes_entries
+
+    return iter_generated_minutes_entries(session, now, today)
+
+
+@STORED_FILES.implement(FEATURE)
+def _iter_stored_files(session: Session) -> Iterable[StoredFile]:
+    from secretariat.features.meetings.search import iter_stored_files
+
+    return iter_stored_files(session)
+
+
+@PALETTE_SUGGESTIONS.implement(FEATURE, order=10)
+def _iter_convocation_suggestions(app: Application) -> Iterable[PaletteSuggestion]:
+    from secretariat.features.meetings.search import iter_convocation_suggestions
+
+    return iter_convocation_suggestions(app)

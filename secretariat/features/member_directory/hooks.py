@@ -8,12 +8,26 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute, MembersImportRoute, MembersRoute, WriteToMembersRoute
+from secretariat.core.routes import (
+    ApplicantsRoute,
+    ComposerRoute,
+    CustomFieldsRoute,
+    DuplicatesRoute,
+    MembersImportRoute,
+    MembersRoute,
+    MessageListedMembersRoute,
+    NewMemberRoute,
+    NewSavedListRoute,
+    PrintCardsRoute,
+    PrintLabelsRoute,
+    WriteToMembersRoute,
+)
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.member_directory import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -109,3 +123,105 @@ def _load_letters(app: Application, route: ComposerRoute, added: Mapping[int, st
         for enclosure in letters.enclosures
     )
     return replace(letters, enclosures=enclosures)
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=10)
+def _list_palette_commands() -> list[PaletteCommand]:
+    member_steps = N_("Choose the member, then “⋯”")
+    return [
+        PaletteCommand(
+            title=N_("Membership cards"), keywords=N_("card badges print"), icon="card", route=PrintCardsRoute()
+        ),
+        PaletteCommand(
+            title=N_("Address labels"),
+            keywords=N_("label envelopes mailing post"),
+            icon="tag",
+            route=PrintLabelsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Write to the members"),
+            keywords=N_("emails mails messages circular newsletter"),
+            icon="mail",
+            route=MessageListedMembersRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("New member"),
+            keywords=N_("add join application membership"),
+            icon="plus",
+            route=NewMemberRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("New prospect"),
+            keywords=N_("add create caller interested firm"),
+            icon="plus",
+            route=NewMemberRoute(is_prospect=True),
+        ),
+        PaletteCommand(
+            title=N_("Add a contact to a member"),
+            keywords=N_("new person employee"),
+            icon="user",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("A contact changes firm"),
+            keywords=N_("change employer company post leaves"),
+            icon="building",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Death of a contact"),
+            keywords=N_("death deceased died"),
+            icon="user",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Change the state of a member"),
+            icon="usercheck",
+            route=MembersRoute(),
+            instructions=member_steps,
+            keywords=N_("resignation resigns death deceased dissolution liquidation strike off exclusion suspension"),
+        ),
+        PaletteCommand(
+            title=N_("Add a file to a record"),
+            keywords=N_("attach attachment document scan keep"),
+            icon="upload",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Separate two merged records"),
+            keywords=N_("separating undo merge"),
+            icon="link",
+            route=MembersRoute(),
+            instructions=N_("Choose the member, then the line of the merge in its journal"),
+        ),
+        PaletteCommand(
+            title=N_("Fields of the association"),
+            keywords=N_("own custom field add column"),
+            icon="columns",
+            route=CustomFieldsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Candidates"),
+            keywords=N_("admission applications applicants"),
+            icon="usercheck",
+            route=ApplicantsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Merge two records"),
+            keywords=N_("merging duplicates twins twice"),
+            icon="link",
+            route=DuplicatesRoute(),
+        ),
+        PaletteCommand(
+            title=N_("New list of members"),
+            keywords=N_("lists saved criteria filters selection"),
+            icon="filter",
+            route=NewSavedListRoute(),
+        ),
+    ]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -12,12 +13,17 @@ from secretariat.features.members import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_SUGGESTIONS, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import SETTINGS_SECTIONS, SectionSpec
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from sqlalchemy.orm import Session
+
+    from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -101,3 +107,24 @@ SETTINGS_SECTIONS.add(
     ),
     order=60,
 )
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=5)
+def _iter_party_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.members.search import iter_party_entries
+
+    return iter_party_entries(session, now, today)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=45)
+def _iter_remark_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.members.search import iter_remark_entries
+
+    return iter_remark_entries(session, now, today)
+
+
+@PALETTE_SUGGESTIONS.implement(FEATURE)
+def _iter_list_suggestions(app: Application) -> Iterable[PaletteSuggestion]:
+    from secretariat.features.members.search import iter_list_suggestions
+
+    return iter_list_suggestions(app)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -23,11 +23,15 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
@@ -133,3 +137,17 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("mail",), _add_commands), order=55)
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=15)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(title=N_("The letter"), keywords=N_("weekly newsletter"), icon="mail", route=NewsletterRoute())
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=90)
+def _iter_tender_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.newsletter.search import iter_tender_entries
+
+    return iter_tender_entries(session, now, today)

@@ -7,13 +7,14 @@ from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute, PressRoute, SendPressReleaseRoute
+from secretariat.core.routes import ComposerRoute, NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.press import FEATURE
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
@@ -97,3 +98,27 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
         case SendPressReleaseRoute(release_id):
             return app.press_documents.build_letters(release_id)
     return None
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=100)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Press and partners"),
+            keywords=N_("journalists media newspapers radio"),
+            icon="people",
+            route=PressRoute("contacts"),
+        ),
+        PaletteCommand(
+            title=N_("New press release"),
+            keywords=N_("releases journalists embargo"),
+            icon="send",
+            route=NewPressReleaseRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Press mentions"),
+            keywords=N_("articles press review published coverage"),
+            icon="globe",
+            route=PressRoute("coverage"),
+        ),
+    ]

@@ -15,6 +15,7 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
@@ -156,3 +157,21 @@ def _list_mailing_kinds() -> Sequence[MailingKind]:
     from secretariat.features.privacy.mark_requests_answered import mark_access_requests_answered
 
     return [declare_member_letter(template=DATA_ANSWER, on_sent=mark_access_requests_answered)]
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=90)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Requests about personal data"),
+            keywords=N_("GDPR register access copy erasure"),
+            icon="lock",
+            route=DataRequestsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("People to make anonymous"),
+            keywords=N_("GDPR former erase purge time of keeping"),
+            icon="lock",
+            route=PeopleToEraseRoute(),
+        ),
+    ]

@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute, NotifyOpinionsRoute, ProjectsRoute, RequestProjectNewsRoute
+from secretariat.core.routes import (
+    ComposerRoute,
+    LabelRulesRoute,
+    NewProjectRoute,
+    NotifyOpinionsRoute,
+    ProjectsRoute,
+    RequestProjectNewsRoute,
+)
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.projects import FEATURE
@@ -17,11 +24,15 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import RESOLUTION_OUTCOMES, SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
@@ -122,3 +133,44 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
 
 
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="project", label=FEATURE.title))
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=75)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Labelled projects"),
+            keywords=N_("project labelling committee rapporteurs opinion"),
+            icon="tag",
+            route=ProjectsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("New project"), keywords=N_("projects labelling file call"), icon="plus", route=NewProjectRoute()
+        ),
+        PaletteCommand(
+            title=N_("Grid of the projects"),
+            keywords=N_("criteria weights marks labelling"),
+            icon="table",
+            route=LabelRulesRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Ask for news of the projects"),
+            keywords=N_("yearly carriers aid obtained"),
+            icon="mail",
+            route=RequestProjectNewsRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=60)
+def _iter_project_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.projects.search import iter_project_entries
+
+    return iter_project_entries(session, now, today)
+
+
+@RESOLUTION_OUTCOMES.implement(FEATURE)
+def _load_resolution_outcomes(session: Session) -> dict[tuple[int, str], str]:
+    from secretariat.features.projects.search import load_resolution_outcomes
+
+    return load_resolution_outcomes(session)

@@ -13,6 +13,7 @@ from secretariat.features.related_members import FEATURE
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 if TYPE_CHECKING:
@@ -69,3 +70,15 @@ MEETING_TOOLS.add(
     ),
     order=10,
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=70)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Ties between voters"),
+            keywords=N_("guard takeover entryism groups newcomers"),
+            icon="link",
+            route=RelatedVotersRoute(),
+        )
+    ]

@@ -7,12 +7,13 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import YearReportRoute
+from secretariat.core.routes import YearPortraitRoute, YearReportRoute
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES
 from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
@@ -83,3 +84,21 @@ PAGES.add(
     PageSpec(key="report", tab=Tab.MEETINGS, label=N_("Activity report"), routes=(YearReportRoute,), load=_load_page),
     order=50,
 )
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=85)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Year’s report"),
+            keywords=N_("activity report yearly figures statistics indicators jobs"),
+            icon="table",
+            route=YearReportRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Portrait in figures"),
+            keywords=N_("key figures one page press region network"),
+            icon="file",
+            route=YearPortraitRoute(),
+        ),
+    ]

@@ -2,7 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(
-    package=__name__,
-    depends_on=("association", "committees", "dashboard", "dues", "events", "mail", "meetings", "members", "tasks"),
-)
+FEATURE = Feature(package=__name__, depends_on=("association", "dues", "events", "meetings", "members", "tasks"))

@@ -9,7 +9,8 @@ from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.search.rules import MatchQuality, SearchGroup
+from secretariat.features.search.rules import MatchQuality
+from secretariat.hookspecs.search import SearchGroup
 
 
 def add_commands(commands: Any) -> None:

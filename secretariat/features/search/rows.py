@@ -3,76 +3,23 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from datetime import date
 from functools import cached_property
-from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import MeetingRoute, MeetingStep, MinutesQuote, Route
-from secretariat.features.meetings.rules import MinutesState
-from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank
-from secretariat.features.search.rules.excerpts import (
+from secretariat.core.search_excerpts import (
     HighlightedText,
     build_excerpt,
     find_best_sentence,
     highlight_matches,
     split_sentences,
 )
-from secretariat.features.search.rules.query_parser import SearchQuery
+from secretariat.core.search_query import SearchQuery
+from secretariat.features.search.rules import MatchQuality
+from secretariat.hookspecs.search import SearchEntry, SearchGroup
 
 _MAX_CONTEXT_LENGTH = 300  # characters of a sentence shown around the match
-
-
-class SearchEntrySource(NamedTuple):
-    """Describe the record that an entry belongs to; ``minutes`` is the state of a meeting's minutes."""
-
-    title: str
-    subtitle: str = ""
-    minutes: MinutesState | None = None
-
-
-class StoredFilePage(NamedTuple):
-    """Identify a page of a stored file, counted from 1; 0 means the whole file."""
-
-    digest: str
-    name: str
-    page: int = 0
-
-
-class SearchEntry(NamedTuple):
-    """Hold one searchable item. It is a tuple because tens of thousands are built and compared.
-
-    Attributes:
-        title: Name of the item; empty for a paragraph, which has only ``text``.
-        detail: Second line of the result.
-        names: Other or former names, searched but not shown, like ``facts``.
-        codes: Numbers that match when typed in full.
-        about: Context that narrows results but never matches alone.
-        phones: Pairs of an international number and its kind.
-        heading: Heading above a paragraph; ``before`` and ``after`` are its neighbours.
-        state: State of a decision.
-    """
-
-    group: SearchGroup
-    route: Route
-    source: SearchEntrySource
-    title: str = ""
-    text: str = ""
-    detail: str = ""
-    day: date | None = None
-    names: tuple[str, ...] = ()
-    codes: tuple[str, ...] = ()
-    facts: str = ""
-    about: str = ""
-    phones: tuple[tuple[str, str], ...] = ()
-    email: str = ""
-    heading: str = ""
-    before: str = ""
-    after: str = ""
-    state: str = ""
-    file: StoredFilePage | None = None
-    rank: SearchRank = SearchRank.PRESENT
 
 
 @dataclass(frozen=True)

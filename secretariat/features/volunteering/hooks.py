@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING
 
@@ -14,9 +14,12 @@ from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS, EventOrganiser
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
 from secretariat.features.volunteering import FEATURE
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import MERGE_COUNTERS, PERSONAL_DATA, RowCounter
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -130,3 +133,28 @@ def _load_event_organisers(app: Application) -> list[EventOrganiser]:
         for group in app.committees.committees()
         if group.kind in JOINABLE_KINDS
     ]
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=55)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(
+            title=N_("Clubs and commissions"),
+            keywords=N_("group groups committee"),
+            icon="people",
+            route=CommitteeRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Hours given"),
+            keywords=N_("hour volunteers volunteering time"),
+            icon="clock",
+            route=VolunteerHoursRoute(),
+        ),
+    ]
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=30)
+def _iter_club_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.volunteering.search import iter_club_entries
+
+    return iter_club_entries(session, now, today)

@@ -35,7 +35,7 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     VoteCountMismatchError,
 )
 from secretariat.features.meetings.voting.service.vote_count_entry import SecretVoteError
-from secretariat.features.search.rules import SearchGroup
+from secretariat.hookspecs.search import SearchGroup
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_sample import add_resolution, board_in_session, open_vote_by, set_rule

@@ -38,8 +38,7 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.rules import ContactRoleKind, State
-from secretariat.features.search.rows import SearchEntry
-from secretariat.features.search.rules import SearchGroup
+from secretariat.hookspecs.search import SearchEntry, SearchGroup
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases

@@ -28,7 +28,7 @@ from secretariat.features.projects.queries import load_opinions_between
 from secretariat.features.projects.rules import Opinion, ProjectStage
 from secretariat.features.projects.service.loading_and_resolution_sync import ProjectStageError
 from secretariat.features.projects.text import format_project_state, parse_opinion_resolution
-from secretariat.features.search.rules import SearchGroup
+from secretariat.hookspecs.search import SearchGroup
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.projects_sample import CLOSES_ON, HELD_ON, CommitteeSample

@@ -25,11 +25,12 @@ from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.members.commands import AddMember, EditMember, NewContact, SaveCategory
 from secretariat.features.members.models import Party
-from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank
+from secretariat.features.search.rules import MatchQuality
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.tasks.rules import NoteKind
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_document_pages
+from secretariat.hookspecs.search import SearchGroup, SearchRank
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.services.voting_sample import board_in_session

@@ -7,14 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.i18n import set_language
-from secretariat.features.search.rules.excerpts import (
-    build_excerpt,
-    highlight_matches,
-    iter_plain_paragraphs,
-    split_sentences,
-)
-from secretariat.features.search.rules.query_parser import parse_search_query
-from secretariat.features.search.rules.tokens_and_word_variants import generate_typos, generate_word_forms, tokenize
+from secretariat.core.search_excerpts import build_excerpt, highlight_matches, iter_plain_paragraphs, split_sentences
+from secretariat.core.search_query import parse_search_query
+from secretariat.core.search_words import generate_typos, generate_word_forms, tokenize
 
 
 @pytest.fixture(autouse=True)

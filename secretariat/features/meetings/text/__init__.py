@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
-from secretariat.features.meetings.rules import ConvocationDeadline, QuorumFigures, Reason
+from secretariat.features.meetings.rules import ConvocationDeadline, MinutesState, QuorumFigures, Reason
 
 _ARTICLE = re.compile(r"^art(?:icle|\.)?\s*(?P<number>[0-9].*)$", re.IGNORECASE)
 _NUMBERS = {
@@ -360,3 +360,13 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
 def _format_without_year(day: date, *, with_weekday: bool = False) -> str:
     text = format_long_date(day) if with_weekday else format_date(day)
     return text.removesuffix(f" {day.year}")
+
+
+def format_minutes_state(state: MinutesState) -> str:
+    return {
+        MinutesState.NONE: _("Minutes to write"),
+        MinutesState.DRAFT: _("Minutes being written"),
+        MinutesState.SIGNED: _("Minutes signed"),
+        MinutesState.APPROVED: pgettext("short", "Minutes approved"),
+        MinutesState.SEALED: _("Minutes sealed"),
+    }[state]

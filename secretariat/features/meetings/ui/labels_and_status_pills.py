@@ -18,7 +18,7 @@ from secretariat.features.meetings.rules import (
     MinutesState,
     RollEntry,
 )
-from secretariat.features.meetings.text import SHORT_MEETING, format_reasons, format_vote_count
+from secretariat.features.meetings.text import SHORT_MEETING, format_minutes_state, format_reasons, format_vote_count
 from secretariat.features.members.rules import Channel
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
@@ -41,16 +41,6 @@ def format_list_subtitle(row: MeetingRow) -> str:
     if row.place and row.has_video:
         venue = _("{place} and video", place=row.place)
     return " · ".join(part for part in (format_time(row.starts), venue) if part)
-
-
-def format_minutes_state(state: MinutesState) -> str:
-    return {
-        MinutesState.NONE: _("Minutes to write"),
-        MinutesState.DRAFT: _("Minutes being written"),
-        MinutesState.SIGNED: _("Minutes signed"),
-        MinutesState.APPROVED: pgettext("short", "Minutes approved"),
-        MinutesState.SEALED: _("Minutes sealed"),
-    }[state]
 
 
 def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:

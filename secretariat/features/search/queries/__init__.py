@@ -1,45 +1,29 @@
-"""List the sources of the search index, and detect their changes in the journal."""
+"""Detect in the journal what to index again, and load the entries of stored documents."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
-from datetime import date, datetime
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from itertools import chain
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    format_long_date,
+    join_details,
+)
 from secretariat.core.routes import EventRoute, MeetingRoute, MemberRoute, Route
+from secretariat.db.attachments import attachment_text
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.change_polling import POLL_OVERLAP
 from secretariat.features.events.models import Event
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.members.models import Party
-from secretariat.features.search.queries import (
-    activity_payment_document_entries,
-    meeting_and_minutes_entries,
-    member_and_guest_entries,
-    project_grant_charter_entries,
+from secretariat.features.members.models import (
+    Party,
 )
-from secretariat.features.search.rows import SearchEntry
+from secretariat.hookspecs.search import STORED_FILES, SearchEntry, SearchEntrySource, SearchGroup
 
-SearchSourceLoader = Callable[[Session, datetime, date], Iterable[SearchEntry]]
-"""Load one source, given the time and the association's date. The store records which tables it reads."""
-
-# Sources needed during a phone call come first, slow ones last.
-SOURCES: tuple[SearchSourceLoader, ...] = (
-    member_and_guest_entries.iter_party_entries,
-    meeting_and_minutes_entries.iter_decision_entries,
-    meeting_and_minutes_entries.iter_stored_minutes_entries,
-    meeting_and_minutes_entries.iter_meeting_entries,
-    activity_payment_document_entries.iter_event_entries,
-    activity_payment_document_entries.iter_note_entries,
-    member_and_guest_entries.iter_guest_entries,
-    project_grant_charter_entries.iter_project_and_grant_entries,
-    activity_payment_document_entries.iter_payment_entries,
-    activity_payment_document_entries.iter_ticket_payment_entries,
-    activity_payment_document_entries.iter_mailing_entries,
-    meeting_and_minutes_entries.iter_generated_minutes_entries,
-)
 _ROUTES_BY_TABLE: dict[str, Callable[[int], Route]] = {
     Party.__tablename__: MemberRoute,
     Event.__tablename__: EventRoute,
@@ -76,3 +60,45 @@ def load_recently_changed_routes(session: Session) -> list[Route]:
         if table in _ROUTES_BY_TABLE
     }
     return list(route_by_entry.values())
+
+
+def load_extracted_texts(session: Session) -> dict[str, list[str]]:
+    """Load the page texts already extracted from documents, by digest."""
+    return dict(session.execute(select(attachment_text.c.digest, attachment_text.c.pages)).all())
+
+
+def iter_document_entries(
+    session: Session, features: Collection[str], texts: Mapping[str, Sequence[str]]
+) -> Iterator[SearchEntry]:
+    """Yield a search entry for each document's title, and for each of its pages in ``texts`` (by digest)."""
+    for file, title, route, owner, day in chain.from_iterable(load(session) for load in STORED_FILES.enabled(features)):
+        pages = texts.get(file.digest)
+        is_unreadable = pages is not None and not any(pages)
+        unreadable_note = _("text cannot be read (picture)") if pages else _("text cannot be read")
+        source = SearchEntrySource(title, join_details(owner, format_long_date(day)))
+        yield SearchEntry(
+            SearchGroup.DOCUMENTS,
+            route,
+            source,
+            title,
+            detail=join_details(owner, unreadable_note if is_unreadable else ""),
+            day=day,
+            facts=file.name,
+            about=owner,
+            after=pages[0] if pages else "",
+            file=file,
+        )
+        for number, text in enumerate(pages or (), 1):
+            page = _("page {number}", number=number) if len(pages or ()) > 1 else ""
+            if text:
+                yield SearchEntry(
+                    SearchGroup.DOCUMENTS,
+                    route,
+                    source,
+                    text=text,
+                    detail=join_details(title, page),
+                    day=day,
+                    about=f"{title} {owner}",
+                    heading=page,
+                    file=file._replace(page=number),
+                )

@@ -4,22 +4,7 @@ from __future__ import annotations
 
 import enum
 
-from secretariat.core.i18n import N_, TextChoices
-
-
-class SearchGroup(TextChoices):
-    """Category of search results, in default order."""
-
-    PHONES = "phones", N_("This number")
-    ACTIONS = "actions", N_("Actions")
-    PEOPLE = "people", N_("Members, contacts")
-    DECISIONS = "decisions", N_("Decisions")
-    MINUTES = "minutes", N_("Minutes of meetings")
-    OCCASIONS = "occasions", N_("Events and meetings")
-    WORKS = "works", N_("Projects, subsidies, pledges")
-    NOTES = "notes", N_("Notes")
-    PAYMENTS = "payments", N_("Payments")
-    DOCUMENTS = "documents", N_("Documents")
+from secretariat.hookspecs.search import SearchGroup
 
 
 class MatchQuality(enum.IntEnum):
@@ -30,14 +15,6 @@ class MatchQuality(enum.IntEnum):
     QUOTED = 2  # the text contains the words as a phrase
     SAYS = 3  # the text contains the words
     NEAR = 4  # the entry contains synonyms
-
-
-class SearchRank(enum.IntEnum):
-    """Order of results with the same match quality."""
-
-    PRESENT = 0
-    FORMER = 1  # a former member or contact, or a guest
-    PUT_AWAY = 2  # archived: always last, and greyed out
 
 
 _DEFAULT_ORDER = {group: index for index, group in enumerate(SearchGroup)}

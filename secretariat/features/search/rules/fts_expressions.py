@@ -9,9 +9,10 @@ import enum
 from collections.abc import Container, Iterable, Iterator, Set
 from typing import NamedTuple
 
-from secretariat.features.search.rules import MatchQuality, SearchGroup
-from secretariat.features.search.rules.query_parser import Phrase, QueryTerm, QueryWord, SearchQuery
-from secretariat.features.search.rules.tokens_and_word_variants import generate_word_forms
+from secretariat.core.search_query import Phrase, QueryTerm, QueryWord, SearchQuery
+from secretariat.core.search_words import generate_word_forms
+from secretariat.features.search.rules import MatchQuality
+from secretariat.hookspecs.search import SearchGroup
 
 _MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
 

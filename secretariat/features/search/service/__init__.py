@@ -16,16 +16,18 @@ from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import get_language
 from secretariat.core.progress import Progress
 from secretariat.core.routes import Route
+from secretariat.core.search_query import SearchQuery, parse_search_query
+from secretariat.core.search_words import MIN_TYPO_LENGTH
 from secretariat.db.attachments import load_attachment_content, store_attachment_text
 from secretariat.db.store import Store
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.search import queries
-from secretariat.features.search.queries import activity_payment_document_entries, caller_briefing
-from secretariat.features.search.rows import CallerBriefingLine, SearchEntry, SearchResult, SearchResults
-from secretariat.features.search.rules import MatchQuality, SearchGroup, compute_group_rank
-from secretariat.features.search.rules.query_parser import SearchQuery, parse_search_query
-from secretariat.features.search.rules.tokens_and_word_variants import MIN_TYPO_LENGTH
+from secretariat.features.search.queries import caller_briefing
+from secretariat.features.search.rows import CallerBriefingLine, SearchResult, SearchResults
+from secretariat.features.search.rules import MatchQuality, compute_group_rank
 from secretariat.features.search.service.fts_index import SearchIndex
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchGroup
 
 RESULTS_PER_GROUP = 5
 """Default number of results in each group."""
@@ -38,9 +40,13 @@ _log = logging.getLogger(__name__)
 
 @dataclass
 class _IndexState:
-    """Hold the index for one date and language; ``tables`` lists the tables of each up-to-date source."""
+    """Hold the index for one date, language and set of features.
+
+    ``tables`` lists the tables of each up-to-date source.
+    """
 
     stamp: tuple[date, str]
+    features: frozenset[str]
     index: SearchIndex
     entries: frozenset[int] = frozenset()
     tables: dict[object, set[str]] = field(default_factory=dict)
@@ -148,14 +154,14 @@ class SearchService(BaseService):
             self._current_progress = progress = progress or Progress()
             state = self._invalidate_changed_sources()
             now, today = self._store.clock.now(), state.stamp[0]
-            for done, source in enumerate(queries.SOURCES):
+            for done, source in enumerate(SEARCH_SOURCES.enabled(state.features)):
                 if source not in state.tables:
                     self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
                     progress.update(done + 1, done + 1)
-            if activity_payment_document_entries.iter_document_entries not in state.tables:
+            if queries.iter_document_entries not in state.tables:
                 self._index_source(
                     state,
-                    activity_payment_document_entries.iter_document_entries,
+                    queries.iter_document_entries,
                     partial(_iter_documents, state),
                     progress,
                 )
@@ -165,8 +171,9 @@ class SearchService(BaseService):
         """Mark sources as outdated if their tables changed since the last call, and return the state."""
         with self._store.read() as unit:
             stamp, state = (self._today(unit), get_language()), self._state
-            if state is None or state.stamp != stamp:
-                state = self._state = _IndexState(stamp, SearchIndex(stamp[0]))
+            features = load_enabled_features(unit.session)
+            if state is None or (state.stamp, state.features) != (stamp, features):
+                state = self._state = _IndexState(stamp, features, SearchIndex(stamp[0]))
             entries = queries.load_recent_journal_ids(unit.session, state.entries)
             if new_entries := entries - state.entries:
                 changed = queries.load_changed_tables(unit.session, new_entries) if state.tables else set()
@@ -205,7 +212,7 @@ class SearchService(BaseService):
                 self._save_text(state, digest, pages)
             self._index_source(
                 state,
-                activity_payment_document_entries.iter_document_entries,
+                queries.iter_document_entries,
                 partial(_iter_documents, state),
                 progress,
             )
@@ -227,6 +234,11 @@ class SearchService(BaseService):
             except SecretariatError as error:
                 _log.warning("the text of a document was not kept: %s", type(error).__name__)
 
+    def drop_outdated_index(self, features: frozenset[str]) -> None:
+        """Drop an index built for other features, so that one switched off gives no result before the next update."""
+        if (state := self._state) is not None and state.features != features:
+            self._state = None
+
     def clear_index(self) -> None:
         """Drop the index and the recent records; the next update reloads everything."""
         self.stop()
@@ -240,9 +252,9 @@ class SearchService(BaseService):
 
 
 def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
-    texts = state.unsaved_texts | activity_payment_document_entries.load_extracted_texts(session)
+    texts = state.unsaved_texts | queries.load_extracted_texts(session)
     pending: dict[str, None] = {}
-    for passage in activity_payment_document_entries.iter_document_entries(session, texts):
+    for passage in queries.iter_document_entries(session, state.features, texts):
         if passage.file is not None and passage.file.digest not in texts:
             pending[passage.file.digest] = None
         yield passage

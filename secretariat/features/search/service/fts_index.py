@@ -12,13 +12,14 @@ from itertools import chain, count
 from secretariat.core.i18n import get_language
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import Route
-from secretariat.features.search.rows import SearchEntry, SearchResult, SearchResultSection
-from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank
+from secretariat.core.search_query import SearchQuery, build_date_tokens, get_month_tokens
+from secretariat.core.search_words import normalize_number_token, tokenize
+from secretariat.features.search.rows import SearchResult, SearchResultSection
+from secretariat.features.search.rules import MatchQuality
 from secretariat.features.search.rules.fts_expressions import FtsExpressionBuilder
-from secretariat.features.search.rules.query_parser import SearchQuery, build_date_tokens, get_month_tokens
-from secretariat.features.search.rules.tokens_and_word_variants import normalize_number_token, tokenize
 from secretariat.features.search.service.index_vocabulary import SearchVocabulary
 from secretariat.features.search.service.name_substring_index import NameSubstringIndex
+from secretariat.hookspecs.search import SearchEntry, SearchGroup, SearchRank
 
 _TABLE_GROUPS = tuple(group for group in SearchGroup if group not in (SearchGroup.PHONES, SearchGroup.ACTIONS))
 _BATCH_SIZE = 400

@@ -7,10 +7,10 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import cache
 
-from secretariat.features.search.rules import SearchGroup
+from secretariat.core.search_query import SearchQuery
+from secretariat.core.search_words import generate_typos, generate_word_forms
 from secretariat.features.search.rules.fts_expressions import QueryCoverage
-from secretariat.features.search.rules.query_parser import SearchQuery
-from secretariat.features.search.rules.tokens_and_word_variants import generate_typos, generate_word_forms
+from secretariat.hookspecs.search import SearchGroup
 
 # A word's locations are a bit mask: one bit per group for any column, for titles, and for whole names.
 _BIT = {group: 1 << index for index, group in enumerate(SearchGroup)}

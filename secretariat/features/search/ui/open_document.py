@@ -11,7 +11,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.features.search.rows import StoredFilePage
+from secretariat.hookspecs.search import StoredFilePage
 from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

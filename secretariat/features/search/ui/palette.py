@@ -13,7 +13,6 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.routes import LogCallRoute
 from secretariat.features.search.rows import SearchResult
-from secretariat.features.search.rules import SearchGroup
 from secretariat.features.search.ui.palette_action_matching import PaletteAction
 from secretariat.features.search.ui.palette_controller import PaletteController, PaletteResults
 from secretariat.features.search.ui.palette_items import PaletteItem
@@ -21,6 +20,7 @@ from secretariat.features.search.ui.preview_panel import WIDTH, SearchPreviewPan
 from secretariat.features.search.ui.results_layout import PaletteResultsLayout
 from secretariat.features.search.ui.results_view import PaletteResultsView
 from secretariat.features.search.ui.shortcut_hints import PaletteKeyHints, build_key_hint
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -66,7 +66,7 @@ class SearchPalette(QWidget):
             SearchGroup.PEOPLE: _("Members"),
             SearchGroup.MINUTES: pgettext("step", "Minutes"),
             SearchGroup.OCCASIONS: pgettext("events", "Gatherings"),
-            SearchGroup.WORKS: _("Projects"),
+            SearchGroup.WORKS: _("Activities"),
         }
         for group in SearchGroup:
             self.chips.add_state(group, short.get(group) or _(group.label)).hide()

@@ -2,53 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
 from functools import cache, cached_property
 
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu
 
 from secretariat.application import Application
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_money, format_short_day_month
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _
 from secretariat.core.registry import get_features
 from secretariat.core.routes import (
-    LateDuesRoute,
-    MeetingRoute,
     MeetingsRoute,
-    MeetingStep,
     Route,
-    SavedListRoute,
-    SendRemindersRoute,
-    WriteToParticipantsRoute,
 )
-from secretariat.features.dues.rules import ZERO
-from secretariat.features.events.letter_templates import REMINDER
-from secretariat.features.events.rules import NOT_COUNTED
-from secretariat.features.meetings.dashboard import list_meetings_to_convene
+from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, get_stop_words, parse_search_query
+from secretariat.core.search_words import MIN_TYPO_LENGTH, generate_typos, generate_word_forms, tokenize
 from secretariat.features.search.rules import MatchQuality
-from secretariat.features.search.rules.query_parser import (
-    QueryTerm,
-    QueryWord,
-    SearchQuery,
-    get_stop_words,
-    parse_search_query,
-)
-from secretariat.features.search.rules.tokens_and_word_variants import (
-    MIN_TYPO_LENGTH,
-    generate_typos,
-    generate_word_forms,
-    tokenize,
-)
-from secretariat.features.search.ui.palette_commands import DEFAULT_PALETTE_ROUTES, PALETTE_COMMANDS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PALETTE_SUGGESTIONS, PaletteSuggestion
 from secretariat.hookspecs.window import MenuCommand, find_page
 from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
 
 _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
 _NO_PREFIX = 99
-_SOON = timedelta(days=30)
+_FREQUENT_COUNT = 5
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -72,6 +50,7 @@ class PaletteAction:
     action: QAction | None = None
     menu: QMenu | None = None
     instructions: str = ""  # remaining steps after the route is opened
+    is_common: bool = False
 
     @cached_property
     def token_sets(self) -> tuple[_TokenSet, _TokenSet, _TokenSet]:
@@ -119,62 +98,25 @@ class PaletteActionIndex(tuple[PaletteAction, ...]):
 
 @dataclass(frozen=True, slots=True)
 class DynamicPaletteActions:
-    """Hold the palette data that depends on the database: details by route, today's actions, saved lists."""
+    """Hold the palette data that depends on the database: details by route, and suggestions."""
 
     details: Mapping[Route, str] = field(default_factory=dict)
-    actions: tuple[PaletteAction, ...] = ()
-    lists: tuple[PaletteAction, ...] = ()
+    suggestions: Sequence[PaletteSuggestion] = ()
 
 
 def load_dynamic_actions(app: Application) -> DynamicPaletteActions:
-    """Load the palette's dues figures, suggested actions and saved lists. Runs off the UI thread."""
-    today = app.today
-    debts = app.dues.debts_detail(today)
-    details: dict[Route, str] = {
-        route: ngettext(
-            "{count} member, {amount}",
-            "{count} members, {amount}",
-            len(rows),
-            amount=format_money(sum((row.late for row in rows), ZERO), debts.currency),
-        )
-        if rows
-        else empty_text
-        for route, rows, empty_text in (
-            (SendRemindersRoute(), debts.list_debtors_to_remind(is_notice=False), _("Nobody to remind today")),
-            (LateDuesRoute(), [row for row in debts.rows if row.late], _("Nobody is late")),
-        )
-    }
-    actions = [
-        PaletteAction(
-            title=_("Convene: {title}", title=meeting.title),
-            detail=format_short_day_month(meeting.held_on, today),
-            about=meeting.title,
-            icon="send",
-            route=MeetingRoute(meeting.id, MeetingStep.CONVENE),
-        )
-        for meeting in list_meetings_to_convene(app.meetings.meetings(), today)
-    ]
-    coming = [event for event in app.events.rows(today, today + _SOON) if event.state not in NOT_COUNTED]
-    actions += [
-        PaletteAction(
-            title=_("Send a reminder to those registered"),
-            about=event.title,
-            icon="calendar",
-            detail=f"{event.title} · {format_short_day_month(event.starts_on, today)}",
-            route=WriteToParticipantsRoute(event.id, REMINDER.name),
-        )
-        for event in coming
-        if event.counts.registered
-    ][:1]
-    lists = (
-        PaletteAction(title=saved_list.name, detail=_("Saved list"), icon="filter", route=SavedListRoute(saved_list.id))
-        for saved_list in app.members.saved_lists()
-    )
-    return DynamicPaletteActions(details, tuple(actions), tuple(lists))
+    """Load the details and the suggestions of the features in use. Runs off the UI thread."""
+    features = app.enabled_features
+    details = {route: text for load in PALETTE_DETAILS.enabled(features) for route, text in load(app).items()}
+    suggestions = [suggestion for load in PALETTE_SUGGESTIONS.enabled(features) for suggestion in load(app)]
+    return DynamicPaletteActions(details, suggestions)
 
 
 def collect_palette_actions(
-    menus: Sequence[MenuCommand], dynamic: DynamicPaletteActions, record_actions: Sequence[PaletteAction] = ()
+    features: Collection[str],
+    menus: Sequence[MenuCommand],
+    dynamic: DynamicPaletteActions,
+    record_actions: Sequence[PaletteAction] = (),
 ) -> PaletteActionIndex:
     """Collect all palette actions by priority: today's first, those that only give instructions last."""
     commands = [
@@ -184,6 +126,7 @@ def collect_palette_actions(
             icon=command.icon,
             key=command.title,
             route=command.route,
+            is_common=command.is_common,
             instructions=_(command.instructions) if command.instructions else "",
             detail=_(command.instructions)
             if command.instructions
@@ -192,18 +135,24 @@ def collect_palette_actions(
             if isinstance(command.route, MeetingsRoute)
             else _get_tab_label(command.route),
         )
-        for command in PALETTE_COMMANDS
+        for list_commands in PALETTE_COMMANDS.enabled(features)
+        for command in list_commands()
     ]
-    hint_keys = {command.title for command in PALETTE_COMMANDS if command.instructions}
     direct, hints = (
-        [action for action in commands if (action.key in hint_keys) is is_hint] for is_hint in (False, True)
+        [action for action in commands if bool(action.instructions) is is_hint] for is_hint in (False, True)
+    )
+    timely, lasting = (
+        [
+            copy_fields(PaletteAction, suggestion)
+            for suggestion in dynamic.suggestions
+            if suggestion.is_timely is is_timely
+        ]
+        for is_timely in (True, False)
     )
     with_keywords, others = (
         [action for action in record_actions if bool(action.keywords) is has_keywords] for has_keywords in (True, False)
     )
-    return PaletteActionIndex(
-        (*dynamic.actions, *with_keywords, *direct, *dynamic.lists, *_iter_menu_actions(menus), *others, *hints)
-    )
+    return PaletteActionIndex((*timely, *with_keywords, *direct, *lasting, *_iter_menu_actions(menus), *others, *hints))
 
 
 def _get_tab_label(route: Route) -> str:
@@ -248,8 +197,8 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
 
 def list_frequent_actions(actions: Sequence[PaletteAction], uses: Mapping[str, int]) -> list[PaletteAction]:
     """Return the actions most used at this workstation, completed with the common defaults."""
-    candidates = [action for action in actions if uses.get(action.key) or action.route in DEFAULT_PALETTE_ROUTES]
-    return sorted(candidates, key=lambda action: -uses.get(action.key, 0))[: len(DEFAULT_PALETTE_ROUTES)]
+    candidates = [action for action in actions if uses.get(action.key) or action.is_common]
+    return sorted(candidates, key=lambda action: -uses.get(action.key, 0))[:_FREQUENT_COUNT]
 
 
 def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> list[tuple[PaletteAction, MatchQuality]]:

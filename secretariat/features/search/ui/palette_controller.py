@@ -12,9 +12,9 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import NewMemberRoute, NewTaskRoute
+from secretariat.core.search_query import parse_search_query
 from secretariat.features.search.rows import SearchResults
-from secretariat.features.search.rules import MatchQuality, SearchGroup
-from secretariat.features.search.rules.query_parser import parse_search_query
+from secretariat.features.search.rules import MatchQuality
 from secretariat.features.search.service import RESULTS_PER_GROUP
 from secretariat.features.search.ui.palette_action_matching import (
     DynamicPaletteActions,
@@ -28,6 +28,7 @@ from secretariat.features.search.ui.palette_action_matching import (
 )
 from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSection, build_palette_sections
 from secretariat.features.search.ui.results_layout import PaletteResultsLayout
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import MenuCommand
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -57,10 +58,11 @@ class PaletteController(QObject):
         super().__init__(palette)
         self._context, self._palette, self._menus = context, palette, menus
         self._search = context.opened.search
+        self._search.drop_outdated_index(context.features)
         self._dynamic = DynamicPaletteActions()
         self._menu: QMenu | None = None
         self._record_actions: tuple[PaletteAction, ...] = ()
-        self._actions = collect_palette_actions(menus(), self._dynamic)
+        self._actions = collect_palette_actions(context.features, menus(), self._dynamic)
         self._job: Job | None = None
         self._is_index_stale = False
         self._pending_documents = 0
@@ -160,7 +162,10 @@ class PaletteController(QObject):
             self._context.settings.ui[_USES_SETTING] = uses | {hit.target.key: uses.get(hit.target.key, 0) + 1}
 
     def _on_dynamic_loaded(self, dynamic: DynamicPaletteActions) -> None:
-        self._dynamic, self._actions = dynamic, collect_palette_actions(self._menus(), dynamic, self._record_actions)
+        self._dynamic, self._actions = (
+            dynamic,
+            collect_palette_actions(self._context.features, self._menus(), dynamic, self._record_actions),
+        )
         self.changed.emit()
 
     def set_current_record(self, record_menu: tuple[str, QMenu] | None) -> None:
@@ -170,7 +175,9 @@ class PaletteController(QObject):
         self._menu, self._record_actions = (
             (record_menu[1], tuple(iter_record_actions(*record_menu))) if record_menu else (None, ())
         )
-        self._actions = collect_palette_actions(self._menus(), self._dynamic, self._record_actions)
+        self._actions = collect_palette_actions(
+            self._context.features, self._menus(), self._dynamic, self._record_actions
+        )
 
     # Index maintenance
 

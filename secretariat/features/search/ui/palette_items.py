@@ -10,11 +10,12 @@ from functools import cached_property
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.core.routes import EventRoute, MemberRoute, Route
+from secretariat.core.search_excerpts import HighlightedText, highlight_matches
+from secretariat.core.search_query import SearchQuery
 from secretariat.features.search.rows import SearchResult, SearchResults
-from secretariat.features.search.rules import MatchQuality, SearchGroup, SearchRank, compute_group_rank
-from secretariat.features.search.rules.excerpts import HighlightedText, highlight_matches
-from secretariat.features.search.rules.query_parser import SearchQuery
+from secretariat.features.search.rules import MatchQuality, compute_group_rank
 from secretariat.features.search.ui.palette_action_matching import PaletteAction
+from secretariat.hookspecs.search import SearchGroup, SearchRank
 
 _ICONS = {
     SearchGroup.PHONES: "phone",

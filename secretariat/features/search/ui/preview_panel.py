@@ -11,12 +11,10 @@ from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.core.routes import MemberRoute
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.ui.labels_and_status_pills import format_minutes_state
-from secretariat.features.search.rows import CallerBriefingLine, SearchEntrySource, SearchResult
-from secretariat.features.search.rules import SearchGroup
-from secretariat.features.search.rules.excerpts import HighlightedText, highlight_matches
+from secretariat.core.search_excerpts import HighlightedText, highlight_matches
+from secretariat.features.search.rows import CallerBriefingLine, SearchResult
 from secretariat.features.search.ui.palette_items import PaletteItem
+from secretariat.hookspecs.search import SearchEntrySource, SearchGroup
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import set_icon
@@ -140,7 +138,7 @@ class SearchPreviewPanel(Panel):
         source = entry.source if entry is not None else SearchEntrySource(hit.title.text, hit.detail.text)
         self.title.setText(source.title)
         self.subtitle.setText(source.subtitle)
-        self._show_minutes(source.minutes)
+        self._show_status(source)
         self._avatar.set_name(source.title)
         self._avatar.setVisible(member is not None)
         phone, email = (result.matched_phone[0], result.entry.email) if result is not None else ("", "")
@@ -167,13 +165,11 @@ class SearchPreviewPanel(Panel):
             self.follow_up_button.setText(text)
         self.height_changed.emit()
 
-    def _show_minutes(self, state: MinutesState | None) -> None:
-        if state is None or state is MinutesState.NONE:
+    def _show_status(self, source: SearchEntrySource) -> None:
+        if not source.status:
             self.pill.set_state("")
         else:
-            self.pill.set_state(
-                format_minutes_state(state), *(("ok", "done") if state in LOCKED_MINUTES else ("warn", "part"))
-            )
+            self.pill.set_state(source.status, *(("ok", "done") if source.is_final else ("warn", "part")))
 
     def _show_text(self, result: SearchResult | None) -> None:
         sentences = (

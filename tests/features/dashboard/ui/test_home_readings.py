@@ -11,9 +11,8 @@ from typing import Any
 
 import pytest
 
-from secretariat import bootstrap
 from secretariat.core.routes import MembersRoute
-from secretariat.core.workstation_settings import Settings
+from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.dashboard.ui.todo_card import TodoCard
 from secretariat.features.dues.service import DuesService
 from secretariat.features.events.service import EventsService
@@ -22,7 +21,6 @@ from secretariat.features.privacy.service import PrivacyService
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.service import NotesService
 from secretariat.ui.shell.main_window import MainWindow
-from tests.helpers.dashboard import load_todos
 from tests.helpers.ui.windows import settle
 
 WATCHED = {
@@ -62,7 +60,7 @@ def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[s
     calls.clear()
     opened.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
     settle(opened)
-    assert calls.keys() - {"show_items"} == {"tasks"}
+    assert [calls[name] for name in ("tasks", "year_rows", "plans", "debts_detail")] == [1, 0, 0, 0]
 
 
 def test_leaving_the_page_drops_the_readings_that_have_not_begun(
@@ -83,13 +81,14 @@ def test_leaving_the_page_drops_the_readings_that_have_not_begun(
     assert (calls["plans"], calls["reminders"]) == (0, 0)
 
 
-def test_a_feature_that_is_off_gives_no_todo(demonstration: Path, home: Path) -> None:
-    app = bootstrap.open_association(shutil.copy(demonstration, home / "demo.secretariat"), Settings())
+def test_a_feature_that_is_off_gives_no_todo(opened: MainWindow) -> None:
+    def list_keys() -> list[str]:
+        settle(opened)
+        (card,) = (card for card in opened.findChildren(TodoCard) if card.isVisible())
+        return [item.key for item in card.visible_items()]
 
-    def list_routes() -> set[str]:
-        return {type(item.route).__name__ for item in load_todos(app)}
-
-    assert "GrantsRoute" in list_routes()
-    app.association.set_feature_enabled("grants", False)
-    assert "GrantsRoute" not in list_routes()
-    app.store.close()
+    app = opened.context.opened
+    import_sample_statement(app)
+    assert "bank" in list_keys()
+    app.association.set_feature_enabled("bank", False)
+    assert "bank" not in list_keys()

@@ -23,7 +23,7 @@ from secretariat.features.members.ui.shared.member_search_field import format_pa
 from secretariat.features.projects.rules import Opinion, ProjectStage
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction, choose_next_project_action
-from secretariat.features.search.rules import SearchGroup
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.ui.project_forms import show_project

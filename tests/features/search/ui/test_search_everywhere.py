@@ -22,8 +22,8 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import State
-from secretariat.features.search.rules import SearchGroup
-from secretariat.features.search.ui.palette_commands import PALETTE_COMMANDS
+from secretariat.hookspecs.palette import PALETTE_COMMANDS
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.subtabs import SubTabs
 from tests.helpers.statutes_pdf import statutes_pdf
@@ -82,7 +82,7 @@ def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened
 
 def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
     """WINDOW-08: each answer opens its page and does there what it says."""
-    for command in PALETTE_COMMANDS:
+    for command in (command for list_commands in PALETTE_COMMANDS.all() for command in list_commands()):
         opened.go_to(command.route)
         settle(opened)
         # Messages and convocations go on from the list to the desk where they are written.

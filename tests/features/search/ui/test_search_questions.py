@@ -12,10 +12,10 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
 
-from secretariat.features.search.rules import SearchGroup
+from secretariat.core.search_query import SearchQuery
 from secretariat.features.search.rules.fts_expressions import QueryCoverage
-from secretariat.features.search.rules.query_parser import SearchQuery
 from secretariat.features.search.service.index_vocabulary import SearchVocabulary
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.search_archive import write_archive
 from tests.helpers.search_questions import QUESTIONS

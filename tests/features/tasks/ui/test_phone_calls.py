@@ -21,7 +21,7 @@ from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.list_totals_text import format_print_summary
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import Channel, PartyKind, State
-from secretariat.features.search.rules import SearchGroup
+from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from tests.helpers.ui.screens import get_app

@@ -7,10 +7,10 @@ from PySide6.QtGui import QTextBlock, QTextCursor
 from PySide6.QtWidgets import QTextEdit
 
 from secretariat.core.routes import MinutesQuote
+from secretariat.core.search_excerpts import highlight_matches
+from secretariat.core.search_query import parse_search_query
+from secretariat.core.search_words import tokenize
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
-from secretariat.features.search.rules.excerpts import highlight_matches
-from secretariat.features.search.rules.query_parser import parse_search_query
-from secretariat.features.search.rules.tokens_and_word_variants import tokenize
 from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer
 

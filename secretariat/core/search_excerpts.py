@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from secretariat.features.search.rules.query_parser import SearchQuery
-from secretariat.features.search.rules.tokens_and_word_variants import find_token_spans
+from secretariat.core.search_query import SearchQuery
+from secretariat.core.search_words import find_token_spans
 
 # The full stops in « M. Besson » and « 2. Budget » do not end a sentence.
 _SENTENCE_END = re.compile(

@@ -1,4 +1,4 @@
-"""Load search entries for meetings, decisions and each paragraph of the minutes."""
+"""Give the global search the meetings, their decisions and documents, and each paragraph of the minutes."""
 
 from __future__ import annotations
 
@@ -6,34 +6,59 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from datetime import date, datetime
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_long_date, join_details
-from secretariat.core.routes import CommitteeRoute, CommitteesRoute, MeetingRoute, MeetingStep
-from secretariat.features.committees.models import Committee
-from secretariat.features.committees.rules import JOINABLE_KINDS
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_long_date,
+    format_short_day_month,
+    join_details,
+)
+from secretariat.core.routes import (
+    MeetingRoute,
+    MeetingStep,
+    StatutesRoute,
+)
+from secretariat.core.search_excerpts import iter_plain_paragraphs
+from secretariat.features.association.models import StatuteText
+from secretariat.features.association.queries import load_enabled_features
+from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.minute_book.models import SignedDocument
+from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.text import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.members.models import Party
-from secretariat.features.projects.models import Examination
-from secretariat.features.search.rows import SearchEntry, SearchEntrySource
-from secretariat.features.search.rules import SearchGroup
-from secretariat.features.search.rules.excerpts import iter_plain_paragraphs
+from secretariat.features.members.models import (
+    Party,
+)
+from secretariat.hookspecs.palette import PaletteSuggestion
+from secretariat.hookspecs.search import (
+    RESOLUTION_OUTCOMES,
+    SearchEntry,
+    SearchEntrySource,
+    SearchGroup,
+    StoredFile,
+    StoredFilePage,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _NUMBERED = re.compile(r"(\d+)\. ")
 
 
-class SearchedMeeting(NamedTuple):
+class _SearchedMeeting(NamedTuple):
     """Hold the meeting data shared by its search entries.
 
     ``has_generated_minutes`` is true while the minutes are still generated from the recorded facts.
@@ -46,15 +71,20 @@ class SearchedMeeting(NamedTuple):
     has_generated_minutes: bool
 
 
-def load_searched_meetings(session: Session) -> dict[int, SearchedMeeting]:
+def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
     """Load a summary of every meeting by id, newest first."""
     query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.reference, Meeting.state, Meeting.minutes_state)
     return {
-        id_: SearchedMeeting(
+        id_: _SearchedMeeting(
             id_,
             day,
             reference,
-            SearchEntrySource(title, join_details(format_long_date(day), reference), minutes),
+            SearchEntrySource(
+                title,
+                join_details(format_long_date(day), reference),
+                "" if minutes is MinutesState.NONE else format_minutes_state(minutes),
+                minutes in LOCKED_MINUTES,
+            ),
             minutes not in LOCKED_MINUTES and (state in HELD_MEETING_STATES or state is MeetingState.OPEN),
         )
         for id_, title, day, reference, state, minutes in session.execute(query.order_by(Meeting.held_on.desc()))
@@ -62,17 +92,17 @@ def load_searched_meetings(session: Session) -> dict[int, SearchedMeeting]:
 
 
 def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each meeting, with its venue and agenda, and for each committee."""
+    """Yield a search entry for each meeting, with its venue and agenda."""
     agendas: defaultdict[int, list[str]] = defaultdict(list)
     items = select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title, MeetingAgendaItem.details).order_by(
         MeetingAgendaItem.position
     )
     for meeting_id, *texts in session.execute(items):
         agendas[meeting_id] += filter(None, texts)
-    meetings_by_id = load_searched_meetings(session)
+    meetings_by_id = _load_searched_meetings(session)
     for id_, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
         meeting = meetings_by_id[id_]
-        minutes_label = _("Minutes") if meeting.source.minutes is not MinutesState.NONE else ""
+        minutes_label = _("Minutes") if meeting.source.status else ""
         yield SearchEntry(
             SearchGroup.OCCASIONS,
             MeetingRoute(id_),
@@ -85,20 +115,11 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
             facts=f"{room} {city}",
             about=join_details(_("Meeting"), minutes_label),
         )
-    for id_, name, kind in session.execute(select(Committee.id, Committee.name, Committee.kind)):
-        route, category = (
-            (CommitteeRoute(body_id=id_), _(kind.label))
-            if kind in JOINABLE_KINDS
-            else (CommitteesRoute(), _("Bodies and mandates"))
-        )
-        yield SearchEntry(
-            SearchGroup.OCCASIONS, route, SearchEntrySource(name, category), name, detail=category, about=category
-        )
 
 
 def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield search entries for decisions and resolutions; voted resolutions are grouped with decisions."""
-    meetings_by_id = load_searched_meetings(session)
+    meetings_by_id = _load_searched_meetings(session)
     query = (
         select(MeetingDecision, Party.name)
         .outerjoin(Party, Party.id == MeetingDecision.person_id)
@@ -120,33 +141,33 @@ def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Ite
             heading=join_details(decision.reference, detail),
             state=_(decision.state.label),
         )
-    examinations = select(Examination.resolution_id, Examination.text, Examination.opinion)
-    opinions = {(id_, text): opinion for id_, text, opinion in session.execute(examinations)}
+    outcomes: dict[tuple[int, str], str] = {}
+    for load_outcomes in RESOLUTION_OUTCOMES.enabled(load_enabled_features(session)):
+        outcomes |= load_outcomes(session)
     votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
     for id_, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
         meeting = meetings_by_id[meeting_id]
-        # An adopted resolution may reject a project, so show the opinion instead.
-        outcome = (state is ResolutionState.ADOPTED and opinions.get((id_, text))) or state
+        outcome = (state is ResolutionState.ADOPTED and outcomes.get((id_, text))) or _(state.label)
         yield SearchEntry(
             SearchGroup.DECISIONS if state in _VOTED else SearchGroup.MINUTES,
             MeetingRoute(meeting.id, MeetingStep.MINUTES),
             meeting.source,
             title,
             text,
-            join_details(_(outcome.label), meeting.source.title),
+            join_details(outcome, meeting.source.title),
             meeting.day,
             about=join_details(meeting.source.title, _("Resolution"), _(state.label)),
             state=_(state.label),
         )
 
 
-def _needs_generating(meeting: SearchedMeeting, body: str) -> bool:
+def _needs_generating(meeting: _SearchedMeeting, body: str) -> bool:
     return has_references(body) or (meeting.has_generated_minutes and not body.strip())
 
 
 def iter_stored_minutes_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per paragraph of the minutes stored as plain text, including all signed ones."""
-    meetings_by_id = load_searched_meetings(session)
+    meetings_by_id = _load_searched_meetings(session)
     for meeting_id, body in session.execute(
         select(MeetingMinutes.meeting_id, MeetingMinutes.body).order_by(MeetingMinutes.id.desc())
     ):
@@ -160,14 +181,14 @@ def iter_generated_minutes_entries(session: Session, now: datetime, today: date)
         Meeting, Meeting.id == MeetingMinutes.meeting_id
     )
     bodies = dict(session.execute(unsigned.where(Meeting.minutes_state.not_in(LOCKED_MINUTES))).all())
-    for meeting in load_searched_meetings(session).values():
+    for meeting in _load_searched_meetings(session).values():
         if _needs_generating(meeting, bodies.get(meeting.id, "")):
             yield from _iter_paragraph_entries(
                 meeting, load_rendered_minutes(session, session.get_one(Meeting, meeting.id), now=now, today=today)
             )
 
 
-def _iter_paragraph_entries(meeting: SearchedMeeting, body: str) -> Iterator[SearchEntry]:
+def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[SearchEntry]:
     route, title, category = MeetingRoute(meeting.id, MeetingStep.MINUTES), meeting.source.title, _("Minutes")
     padded = [("", ""), *iter_plain_paragraphs(body), ("", "")]
     details = {
@@ -188,4 +209,43 @@ def _iter_paragraph_entries(meeting: SearchedMeeting, body: str) -> Iterator[Sea
             heading=heading,
             before=before[1] if before[0] == heading else "",
             after=after[1] if after[0] == heading else "",
+        )
+
+
+def iter_stored_files(session: Session) -> Iterator[StoredFile]:
+    """Yield the documents and annexes of meetings, the errata and the statutes."""
+    meetings = _load_searched_meetings(session)
+    for kind in (MeetingDocument, Annex):
+        query = select(kind.meeting_id, kind.title, kind.file_name, kind.digest).where(kind.digest.is_not(None))
+        for meeting_id, title, name, digest in session.execute(query):
+            meeting = meetings[meeting_id]
+            yield StoredFile(
+                StoredFilePage(digest or "", name), title, MeetingRoute(meeting_id), meeting.source.title, meeting.day
+            )
+    errata = select(SignedDocument.meeting_id, SignedDocument.pdf_digest, SignedDocument.signed_on)
+    for meeting_id, digest, day in session.execute(errata.where(SignedDocument.kind == SealKind.ERRATUM)):
+        title = _("Erratum of {date}", date=format_date(day))
+        yield StoredFile(
+            StoredFilePage(digest, f"{title}.pdf"),
+            title,
+            MeetingRoute(meeting_id),
+            meetings[meeting_id].source.title,
+            day,
+        )
+    statutes = select(StatuteText.digest, StatuteText.file_name, StatuteText.effective_on)
+    for digest, name, day in session.execute(statutes):
+        yield StoredFile(StoredFilePage(digest, name), _("Statutes"), StatutesRoute(), name, day)
+
+
+def iter_convocation_suggestions(app: Application) -> Iterator[PaletteSuggestion]:
+    """Yield a command for each meeting with people still to convene."""
+    today = app.today
+    for meeting in list_meetings_to_convene(app.meetings.meetings(), today):
+        yield PaletteSuggestion(
+            title=_("Convene: {title}", title=meeting.title),
+            detail=format_short_day_month(meeting.held_on, today),
+            about=meeting.title,
+            icon="send",
+            route=MeetingRoute(meeting.id, MeetingStep.CONVENE),
+            is_timely=True,
         )

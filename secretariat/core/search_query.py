@@ -11,13 +11,8 @@ from functools import cache, cached_property, lru_cache
 from secretariat.core.i18n import _, get_language
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.resources import resource_path
+from secretariat.core.search_words import generate_plural_forms, generate_word_forms, normalize_number_token, tokenize
 from secretariat.core.text_normalization import normalize
-from secretariat.features.search.rules.tokens_and_word_variants import (
-    generate_plural_forms,
-    generate_word_forms,
-    normalize_number_token,
-    tokenize,
-)
 
 _NUMBER = re.compile(r"\+?[\d ().-]*\d[\d ().-]*(?P<amount>,\d{0,2} ?(?:€|f|euros?)?|€|f|euros?)?")
 _DATE = re.compile(r"(\d{1,2})(?:[/.-](\d{1,2})(?:[/.-](\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")

@@ -1,23 +1,25 @@
-"""Load search entries for members, their contacts and event guests."""
+"""Give the global search the members, their contacts and remarks, and the saved lists."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
 from datetime import date, datetime
-from typing import Any
-from zoneinfo import ZoneInfo
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_day_month, join_details
-from secretariat.core.routes import EventRoute, MemberRoute
+from secretariat.core.locale_formatting import (
+    format_short_day_month,
+    join_details,
+)
+from secretariat.core.routes import (
+    MemberRoute,
+    SavedListRoute,
+)
 from secretariat.core.text_normalization import normalize, town_key
-from secretariat.features.association.queries import load_time_zone
-from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import RegistrationState
 from secretariat.features.members.models import (
     CompetenceDomain,
     Contact,
@@ -29,8 +31,12 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED, State
-from secretariat.features.search.rows import SearchEntry, SearchEntrySource
-from secretariat.features.search.rules import SearchGroup, SearchRank
+from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
+from secretariat.hookspecs.palette import PaletteSuggestion
+from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 
 def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
@@ -151,34 +157,22 @@ def _list_phones(row: Any, work_phone: str = "") -> tuple[tuple[str, str], ...]:
     return tuple(labels.items())
 
 
-def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each guest without a record, leading to their latest event."""
-    zone = ZoneInfo(load_time_zone(session))
-    query = (
-        select(
-            Registration.name,
-            Registration.organisation_name,
-            Registration.email,
-            Event.id,
-            Event.title,
-            Event.starts_at,
-            Registration.id,
-        )
-        .join(Event, Event.id == Registration.event_id)
-        .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
-        .order_by(Event.starts_at, Registration.id)
+def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for the remarks and custom fields of each member."""
+    records_query = select(Party.id, Party.name, Party.notes, Party.extra).where(
+        (Party.notes != "") | (Party.extra != {}), Party.id.in_(select_current_memberships(Membership.party_id))
     )
-    latest = {row[:3]: row for row in session.execute(query)}
-    for name, firm, email, event_id, title, starts_at, id_ in latest.values():
-        detail = join_details(firm, _("on the list of “{title}”", title=title))
-        yield SearchEntry(
-            SearchGroup.PEOPLE,
-            EventRoute(event_id, id_),
-            SearchEntrySource(name, detail),
-            name,
-            detail=detail,
-            about=firm,
-            email=email,
-            day=starts_at.astimezone(zone).date(),
-            rank=SearchRank.FORMER,
+    for party_id, name, text, extra in session.execute(records_query):
+        fields = (
+            _("{name}: {value}", name=get_extra_title(key), value=format_extra_value(value))
+            for key, value in extra.items()
+        )
+        yield build_note_entry(MemberRoute(party_id), name, _("On the record"), "\n".join((text, *fields)))
+
+
+def iter_list_suggestions(app: Application) -> Iterator[PaletteSuggestion]:
+    """Yield a command that opens each saved list."""
+    for saved_list in app.members.saved_lists():
+        yield PaletteSuggestion(
+            title=saved_list.name, detail=_("Saved list"), icon="filter", route=SavedListRoute(saved_list.id)
         )

@@ -1,0 +1,91 @@
+"""Give the global search the payments, and the amounts overdue."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+from functools import cache, partial
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import (
+    format_money,
+    join_details,
+)
+from secretariat.core.routes import (
+    LateDuesRoute,
+    PaymentRoute,
+    Route,
+    SendRemindersRoute,
+)
+from secretariat.features.dues.models import Payment
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.members.models import (
+    Party,
+)
+from secretariat.hookspecs.search import (
+    SearchEntry,
+    SearchEntrySource,
+    SearchGroup,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry per payment, found by amount or number; the payer's name only narrows results."""
+    query = select(
+        Payment.id,
+        Party.name,
+        Payment.payer,
+        Payment.number,
+        Payment.paid_on,
+        Payment.amount,
+        Payment.method,
+        Payment.cheque_number,
+        Payment.reference,
+        Payment.note,
+        Payment.cancelled_on,
+    ).outerjoin(Party, Party.id == Payment.party_id)
+    format_amount, category = cache(partial(format_money, currency=load_currency(session))), _("Payment")
+    rows, method_labels = session.execute(query), {method: _(label) for method, label in PAYMENT_METHOD_LABELS.items()}
+    for id_, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
+        method_text = f"{method_labels[method]} {cheque}".strip()
+        detail = join_details(name or payer, method_text, _("cancelled") if cancelled_on else "")
+        route, source = PaymentRoute(id_), SearchEntrySource(name or payer, join_details(category, number))
+        yield SearchEntry(
+            SearchGroup.PAYMENTS,
+            route,
+            source,
+            format_amount(amount),
+            join_details(reference, note),
+            detail,
+            day,
+            codes=(number, cheque) if cheque else (number,),
+            about=f"{category} {detail}",
+        )
+
+
+def load_overdue_details(app: Application) -> dict[Route, str]:
+    """Load the number of members and the amount that the commands about late dues concern."""
+    debts = app.dues.debts_detail(app.today)
+    return {
+        route: ngettext(
+            "{count} member, {amount}",
+            "{count} members, {amount}",
+            len(rows),
+            amount=format_money(sum((row.late for row in rows), ZERO), debts.currency),
+        )
+        if rows
+        else empty_text
+        for route, rows, empty_text in (
+            (SendRemindersRoute(), debts.list_debtors_to_remind(is_notice=False), _("Nobody to remind today")),
+            (LateDuesRoute(), [row for row in debts.rows if row.late], _("Nobody is late")),
+        )
+    }

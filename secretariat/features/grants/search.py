@@ -1,0 +1,28 @@
+"""Give the global search the grants."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    join_details,
+)
+from secretariat.core.routes import (
+    GrantsRoute,
+)
+from secretariat.features.grants.queries import load_grants
+from secretariat.hookspecs.search import (
+    SearchEntry,
+    build_work_entry,
+)
+
+
+def iter_grant_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for each grant, which is also found by its funder."""
+    for row in load_grants(session, today):
+        facts = join_details(row.funder, row.reference)
+        yield build_work_entry(GrantsRoute(row.id), row.title, _("Subsidy of a funder"), row.funder, facts=facts)

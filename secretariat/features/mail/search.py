@@ -1,0 +1,40 @@
+"""Give the global search the mailings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    format_long_date,
+)
+from secretariat.core.routes import (
+    MailingRoute,
+)
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.mail.models import Mailing
+from secretariat.hookspecs.search import (
+    SearchEntry,
+    SearchEntrySource,
+    SearchGroup,
+)
+
+
+def iter_mailing_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for the title of each mailing."""
+    zone, category = ZoneInfo(load_time_zone(session)), _("Mailings")
+    for id_, title, at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
+        day = at.astimezone(zone).date()
+        yield SearchEntry(
+            SearchGroup.DOCUMENTS,
+            MailingRoute(id_),
+            SearchEntrySource(category, format_long_date(day)),
+            text=title,
+            detail=category,
+            day=day,
+        )
