@@ -29,15 +29,13 @@ LISTS = ("members", "dues", "payments", "events")
 def show_list(window: MainWindow, name: str) -> RowTableView:
     """One of the program's tables, shown and filled."""
     page = window.page("dues" if name == "payments" else name)
-    window.show_tab("dues" if name == "payments" else name)
+    window.show_page("event_list" if name == "events" else name)
     settle(window)
     if name == "members":
         view = page.view  # type: ignore[attr-defined]
     elif name == "events":
-        page.bar.segment.choose("list")  # type: ignore[attr-defined]
         view = page.list  # type: ignore[attr-defined]
     else:
-        page.tabs.choose("campaign" if name == "dues" else "payments")  # type: ignore[attr-defined]
         view = (page.campaign if name == "dues" else page.payments).list.table  # type: ignore[attr-defined]
     settle(window)
     assert isinstance(view, RowTableView)
@@ -251,7 +249,7 @@ def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty: MainWin
     page = empty.current_page()
     assert page is not None
     if tab == "events":
-        page.bar.segment.choose("list")  # type: ignore[attr-defined]
+        page.show_subtab("event_list")  # type: ignore[attr-defined]
         settle(empty)
     empty_states = [widget for widget in page.findChildren(EmptyState) if widget.isVisible()]
     assert empty_states

@@ -15,8 +15,10 @@ from secretariat.core.routes import (
     DuesScalesRoute,
     MeetingRoute,
     MeetingStep,
+    MembersImportRoute,
     NewCampaignRoute,
     NewsletterRoute,
+    StatutesRoute,
 )
 from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
@@ -134,7 +136,7 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
         window.go_to(NewsletterRoute())
         settle(window)
         page: Any = window.current_page()
-        call(page.newsletter.parts)
+        call(page.parts)
 
     return do
 
@@ -203,12 +205,12 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ErasureDialog: lambda window: open_erasure_dialog(
         window, window.context, window.context.opened.privacy.people()[:1]
     ),
-    StatutesDialog: lambda window: window.show_statutes(),
+    StatutesDialog: lambda window: window.go_to(StatutesRoute()),
     HelpDialog: lambda window: window.show_help(),
     AboutDialog: lambda window: window.show_about(),
     NewAssociationWizard: opened_by(lambda window: NewAssociationWizard(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
-    MemberImportWizard: lambda window: window.import_members(),
+    MemberImportWizard: lambda window: window.go_to(MembersImportRoute()),
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
     AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
     AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),

@@ -130,12 +130,8 @@ def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
 
 def choose_part(window: MainWindow, part: str) -> None:
     page: Any = window.current_page()
-    if part == "payments":
-        page.tabs.choose(part)
-    elif part == "list":
-        page.bar.segment.choose(part)
-    elif part == "decisions":
-        page.show_decisions()
+    if part in ("payments", "list", "decisions"):
+        window.show_page("event_list" if part == "list" else part)
     elif part in ("mandates", "hours"):
         page.show_committees()
         settle(window)
@@ -240,7 +236,7 @@ def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> 
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    page.tabs.choose("payments")
+    page.show_subtab("payments")
     settle(opened)
     listed = page.payments.list
     chips = [key for key in listed._filters if not listed.chips.chip(key).isHidden()]

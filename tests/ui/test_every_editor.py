@@ -113,7 +113,6 @@ from secretariat.features.events.commands.tickets_and_participant_import import 
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
-from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.commands import (
@@ -161,6 +160,7 @@ from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.models import Tender
 from secretariat.features.newsletter.service import NewsletterService
+from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.press.models import PressContact
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
@@ -336,23 +336,23 @@ def edit_in_bodies(which: str) -> Open:
 
 
 def edit_tender(window: MainWindow) -> int:
-    app, page = an_application(window), window.page("mail")
+    app, page = an_application(window), window.page("newsletter")
     window.go_to(NewsletterRoute())
     if not app.service(NewsletterService).issue().tenders:
         app.service(NewsletterService).save_tender(
             SaveTender(title="Audit", link="https://marches.example", domains=("Audit",))
         )
     settle(window)
-    assert isinstance(page, MailPage)
-    tender = page.newsletter.issue.tenders[0]
-    page.newsletter.parts.tenders.edit(tender)
+    assert isinstance(page, NewsletterPage)
+    tender = page.issue.tenders[0]
+    page.parts.tenders.edit(tender)
     return tender.id
 
 
 def edit_scale(window: MainWindow) -> int:
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    page.tabs.choose("scale")
+    page.show_subtab("scale")
     settle(window)
     if page.scale._current_scale is None or page.scale._current_scale.years:
         page.scale.new_record()

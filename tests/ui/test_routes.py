@@ -39,7 +39,7 @@ def _all(kind: type[Route]) -> list[type[Route]]:
 ROUTES = [
     route_type
     for route_type in _all(Route)
-    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute)
+    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, routes.DeleteDemonstrationRoute)
 ]
 
 

@@ -33,6 +33,7 @@ from secretariat.core.routes import (
     NewsletterRoute,
     PersonalDataRoute,
 )
+from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
 from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.charter_and_signature_forms import (
@@ -98,6 +99,7 @@ from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
@@ -171,7 +173,7 @@ def in_decisions(window: MainWindow) -> None:
 def in_scales(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    page.tabs.choose("scale")
+    page.show_subtab("scale")
     settle(window)
     page.scale.new_record()
 
@@ -235,10 +237,10 @@ def unlocking(window: MainWindow) -> None:
         accounting.lock(year.last_on)
     window.go_to(AccountingRoute())
     page = window.current_page()
-    assert isinstance(page, DuesPage)
-    page.accountant.show_period(year)
+    assert isinstance(page, AccountingExportView)
+    page.show_period(year)
     settle(window)
-    page.accountant.build_more_menu().actions()[0].trigger()
+    page.build_more_menu().actions()[0].trigger()
 
 
 def admission(window: MainWindow) -> None:
@@ -341,8 +343,8 @@ def a_tender(window: MainWindow) -> None:
     window.go_to(NewsletterRoute())
     settle(window)
     page = window.current_page()
-    assert isinstance(page, MailPage)
-    tenders = page.newsletter.parts.tenders
+    assert isinstance(page, NewsletterPage)
+    tenders = page.parts.tenders
     tenders.start_new_tender("Audit")
     assert tenders.form is not None
     set_control_value(tenders.form.form.fields["domains"].control, ("Audit",))

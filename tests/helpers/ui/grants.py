@@ -11,4 +11,4 @@ from tests.helpers.ui.windows import settle
 def grants(window: MainWindow, subsidy_id: int | None = None) -> GrantsView:
     window.go_to(GrantsRoute(subsidy_id))
     settle(window)
-    return window.current_page().grants  # type: ignore[no-any-return,union-attr]
+    return window.current_page()  # type: ignore[no-any-return,union-attr]

@@ -171,7 +171,7 @@ def _another_rapporteur(window: MainWindow) -> None:
 
 
 def open_account_numbers(window: MainWindow) -> None:
-    _go_to(window, AccountingRoute()).accountant.build_more_menu().actions()[1].trigger()
+    _go_to(window, AccountingRoute()).build_more_menu().actions()[1].trigger()
 
 
 def show_awarded_grant(window: MainWindow) -> Any:

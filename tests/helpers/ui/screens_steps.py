@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
 
-from secretariat.core.routes import DuesRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
@@ -47,15 +46,6 @@ def tabs(window: MainWindow) -> Iterator[None]:
     for tab in list_page_keys():
         window.show_page(tab)
         yield
-    dues = window.page("dues")
-    window.go_to(DuesRoute())
-    for part in ("payments", "scale", "accountant", "campaign"):
-        dues.tabs.choose(part)  # type: ignore[attr-defined]
-        yield
-    events = window.page("events")
-    window.show_tab("events")
-    events.bar.segment.choose("list")  # type: ignore[attr-defined]
-    yield
 
 
 def meeting(window: MainWindow) -> Iterator[None]:
@@ -65,11 +55,9 @@ def meeting(window: MainWindow) -> Iterator[None]:
     for step in ("roll", "attend", "minutes"):
         page.go_to_step(step)  # type: ignore[attr-defined]
         yield
-    for open_page in (page.show_committees, page.show_decisions, page.show_minute_book):  # type: ignore[attr-defined]
-        open_page()
-        yield
-    page.show_decisions()  # type: ignore[attr-defined]
-    page.new_record()  # type: ignore[attr-defined]
+    window.show_page("decisions")
+    settle(window)
+    window.new_record()
     yield
 
 
@@ -84,7 +72,7 @@ def statutes(window: MainWindow) -> Iterator[None]:
 
 def editors(window: MainWindow) -> Iterator[None]:
     for key in ("members", "dues", "events", "meetings"):
-        window.show_tab(key)
+        window.show_page("debts" if key == "dues" else key)
         settle(window)
         (window.current_page().debts.enter_payment if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
         yield

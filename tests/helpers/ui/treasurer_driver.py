@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWid
 
 from secretariat.core.clock import FixedClock
 from secretariat.features.dashboard.ui.page import HomePage
-from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.card_figure import CardFigure
@@ -136,13 +135,12 @@ class Treasurer:
         assert isinstance(page, MembersPage)
         return page
 
-    def dues(self, part: str) -> DuesPage:
-        if not isinstance(self.window.current_page(), DuesPage):
+    def dues(self, part: str) -> Any:
+        """Click a sub-tab of « Cotisations » and return its page."""
+        if not self.window.header.tab("dues").isChecked():
             self.hands.press("Ctrl+3")
-        page = self.window.current_page()
-        assert isinstance(page, DuesPage)
-        self.click(part, page.tabs)
-        return page
+        self.click(part, self.window.subtabs)
+        return self.window.current_page()
 
     def member_menu(self, name: str, prefix: str) -> None:
         """Right-click a member in the list and choose a menu item."""
@@ -194,7 +192,7 @@ class Treasurer:
 
     def reads_campaign(self, year: int) -> list[str]:
         """Return the totals (called, collected, upcoming, late), each due's balance and the footer."""
-        view = self.dues("Campagne").campaign
+        view = self.dues("Cotisations").campaign
         if not view.card.title.text().endswith(str(year)):
             self.click(view.card.years)
             self.pick(f"Campagne {year}")
@@ -205,11 +203,11 @@ class Treasurer:
 
     def reads_bank(self) -> list[str]:
         """Return whether the balances reconcile, and the detail shown with that verdict."""
-        return labels(self.dues("Banque").bank.account_pane.status_label.parentWidget()).split(" · ", 1)
+        return labels(self.dues("Banque").account_pane.status_label.parentWidget()).split(" · ", 1)
 
     def reads_accounts(self, year: int) -> list[str]:
         """Return a year's totals, then its missing items."""
-        view = self.dues("Comptable").accountant
+        view = self.dues("Comptable")
         wanted = view.period.findText(f"Exercice {year}")
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)

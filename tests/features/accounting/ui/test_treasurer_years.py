@@ -107,7 +107,7 @@ def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> 
 
 
 def create_scale_and_call_2026(she: Treasurer) -> None:
-    scale = she.dues("Barème").scale
+    scale = she.dues("Tarifs").scale
     she.click(scale.cards[0].rows[0].amount)
     for amount in ("300", "600"):
         she.hands.type(amount)
@@ -215,7 +215,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
 def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     """Caillou owes 300 more, in thirty days; Granit paid 300 too much, which stay its own."""
     she.advance_to(2026, 3, 20)
-    page = she.dues("Campagne")
+    page = she.dues("Cotisations")
     she.click("Effectifs")
     she.enter("cai", "14", "gra", "18")
     panel = page.headcounts.panel
@@ -286,7 +286,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
 def next_year_is_called_in_december(she: Treasurer) -> None:
     """2 × 320 + 3 × 640 + 960 + 160, less Granit's 300. What is owed for 2026 stays in sight, and apart."""
     she.advance_to(2026, 12, 10)
-    scale = she.dues("Barème").scale
+    scale = she.dues("Tarifs").scale
     she.press("Ctrl+N")
     she.enter("320", "640", "960", then="Tab")
     she.hands.type("160")
@@ -357,7 +357,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         payments="7 paiements · reçu 3120",
     )
     she.click(she.home().figures["dues"])  # she last looked at 2026
-    assert she.dues("Campagne").campaign.card.title.text() == "Campagne 2027"
+    assert she.dues("Cotisations").campaign.card.title.text() == "Campagne 2027"
 
 
 def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
@@ -413,7 +413,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     """Fougère owes 2026 again, from that day on: the locked year does not move."""
     she.advance_to(2027, 1, 18)
     she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
-    assert cells(she.dues("Banque").bank.account_pane.model, "amount", "state")[0] == "−300 Impayé"
+    assert cells(she.dues("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
     assert she.reads_home()[2].startswith("1 ligne de banque sans explication")  # she was called away
     she.click("Expliquer")
     she.press("Return")
@@ -447,7 +447,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
             2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"],
         },
     )
-    assert "Reçu en 2027" not in labels(she.dues("Comptable").accountant.totals), "these 300 left"
+    assert "Reçu en 2027" not in labels(she.dues("Comptable").totals), "these 300 left"
 
 
 def estive_comes_back(she: Treasurer) -> None:

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QAbstractButton
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.money import EUR
-from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute, PaymentsRoute
+from secretariat.core.routes import AccountingRoute, BankLinesRoute, HomeRoute, MembersImportRoute
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.rules.match_proposal_types import build_category_share
@@ -23,7 +23,6 @@ from secretariat.features.bank.ui.split_editor import LineSplitCard
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.dues.ui.page import DuesPage
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.grants import granted
@@ -66,9 +65,9 @@ def statement(app: Application, folder: Path) -> Path:
 
 def shown(window: MainWindow) -> BankView:
     page = window.current_page()
-    assert isinstance(page, DuesPage)
-    assert page.bank.isVisible()
-    return page.bank
+    assert isinstance(page, BankView)
+    assert page.isVisible()
+    return page
 
 
 def notice(window: MainWindow) -> str:
@@ -275,10 +274,8 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(
 def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
-    page = opened.current_page()
-    assert isinstance(page, DuesPage)
     for part in ("payments", "bank"):
-        hands.click(page.tabs._tabs[part])
+        hands.click(opened.subtabs._tabs[part])
         hands.wait(READ_MS)
     press(hands, "Return")
     assert len(get_app(opened).service(BankService).unmatched_lines()) == 5
@@ -364,26 +361,22 @@ def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
 def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: SimulatedUser) -> None:
     app = get_app(opened)
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")
-    opened.go_to(PaymentsRoute())
+    opened.go_to(AccountingRoute())
     hands.wait(READ_MS)
-    page = opened.current_page()
-    assert isinstance(page, DuesPage)
-    next(button for button in page.tabs.findChildren(QAbstractButton) if button.isChecked()).setFocus()
+    next(button for button in opened.subtabs.findChildren(QAbstractButton) if button.isChecked()).setFocus()
     press(hands, "Right", "Right")
-    assert page.tabs.current() == "subsidies"
+    assert opened.subtabs.current() == list(opened.subtabs._tabs)[6]
 
 
 def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: SimulatedUser) -> None:
     import_sample_statement(get_app(opened))
-    opened.go_to(PaymentsRoute())
+    opened.go_to(AccountingRoute())
     hands.wait(READ_MS)
-    page = opened.current_page()
-    assert isinstance(page, DuesPage)
     hands.press("Ctrl+PgDown")
     hands.wait(READ_MS)
-    assert page.bank.isAncestorOf(opened.focusWidget())
-    hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
-    assert page.tabs.current() == "debts"
+    assert opened.page("bank").isAncestorOf(opened.focusWidget())
+    hands.press(*["Ctrl+Tab"] * (len(opened.subtabs.buttons) - 5))
+    assert opened.subtabs.current() == "debts"
 
 
 def test_the_grant_that_a_line_pays_is_told(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:

@@ -85,7 +85,7 @@ def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(
     composer = opened.current_page()
     assert [recipient.name for recipient in composer.correspondence.addressees] == to_ask(page)  # type: ignore[attr-defined]
     opened.go_to(PreviousPageRoute())
-    assert (opened.current_page(), opened.header.tab("members").isChecked()) == (page, True)
+    assert (opened.current_page(), opened.header.tab("network").isChecked()) == (page, True)
 
 
 def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
@@ -165,7 +165,7 @@ def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
     hands.press("Return")
     hands.type("Un chapeau")
     hands.press("Ctrl+Return")
-    release_view = opened.current_page().press.current_list.inspector  # type: ignore[attr-defined]
+    release_view = opened.current_page().current_list.inspector  # type: ignore[attr-defined]
     assert release_view.title.text() == "Un titre"
     release_view.buttons[0].click()
     settle(opened)

@@ -170,7 +170,7 @@ def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_pai
     hands.type(row.name)
     hands.press("Return", "Ctrl+Return")
     assert get_app(opened).dues.payments()[0].party_id == row.id
-    opened.current_page().tabs.choose("debts")  # type: ignore[attr-defined]
+    opened.current_page().show_subtab("debts")  # type: ignore[attr-defined]
     hands.wait(200)
     assert not view.list.model.shown_rows()
     assert not view.inspector.pay.isVisible()
@@ -217,13 +217,13 @@ def test_the_tab_counts_who_owes_whichever_part_is_shown(
 ) -> None:
     page, rows = opened.current_page(), view.list.model.shown_rows()
     assert isinstance(page, DuesPage)
-    page.tabs.choose("scale")
+    page.show_subtab("scale")
     hands.wait(200)
-    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows)}"
+    assert opened.subtabs._tabs["debts"].text() == f"À encaisser · {len(rows)}"
     for due in rows[0].dues:
         get_app(opened).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
     hands.wait(200)
-    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows) - 1}"
+    assert opened.subtabs._tabs["debts"].text() == f"À encaisser · {len(rows) - 1}"
 
 
 def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(

@@ -54,11 +54,11 @@ def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(s
 
 def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
     for part in ("campaign", "payments", "scale"):
-        screen.page.tabs.choose(part)
+        screen.page.show_subtab(part)
         screen.settle()
         assert_no_cut_text(screen.page)
         assert_accessible(screen.page)
-    screen.page.tabs.choose("campaign")
+    screen.page.show_subtab("dues")
     screen.page.campaign.payment.method.choose(PaymentMethod.CHEQUE)
     screen.page.resize(1366, 639)
     screen.settle()
@@ -278,7 +278,7 @@ def test_after_a_closed_panel_the_payment_is_that_of_the_chosen_row(screen: Scre
 def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str) -> None:
     """It began with the line that was highlighted last, and a cheque was credited to that member."""
     screen.select("Nacelle")
-    screen.page.tabs.choose(part)
+    screen.page.show_subtab(part)
     if part == "payments":
         screen.page.new_record()
     else:
@@ -350,7 +350,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
 
 def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application) -> None:
     app.dues.record_payment(RecordPayment(party_id=2, paid_on=date(2027, 5, 1), amount=Decimal(300)))
-    screen.page.tabs.choose("payments")
+    screen.page.show_subtab("payments")
     screen.settle()
     view = screen.page.payments
     view.list.table.selectRow(0)
@@ -376,7 +376,7 @@ def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
                 party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(1), method=method, is_another=True
             )
         )
-    screen.page.tabs.choose("payments")
+    screen.page.show_subtab("payments")
     screen.settle()
     screen.page.payments.list.setFixedWidth(600)
     screen.settle()
@@ -424,7 +424,7 @@ def test_without_members_or_scale_the_tab_says_what_comes_first(
 def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     prepare(app)
     screen = Screen(qtbot, app_theme, app)
-    screen.page.tabs.choose("scale")
+    screen.page.show_subtab("scale")
     screen.settle()
     view = screen.page.scale
     companies = view.cards[0]
@@ -464,7 +464,7 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_
 def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
     screen: Screen, row: int, box: str, typed: str, wrong_row: int, wrong_box: str
 ) -> None:
-    screen.page.tabs.choose("scale")
+    screen.page.show_subtab("scale")
     screen.settle()
     view = screen.page.scale
     view.duplicate()
@@ -480,7 +480,7 @@ def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
 
 
 def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None:
-    screen.page.tabs.choose("scale")
+    screen.page.show_subtab("scale")
     screen.settle()
     view = screen.page.scale
     assert view.strip.isVisible()
@@ -544,7 +544,7 @@ def test_the_list_is_printed(screen: Screen, tmp_path: Path) -> None:
 
 def test_a_payment_has_its_receipt_until_it_is_cancelled(screen: Screen, app: Application) -> None:
     payment = app.dues.record_payment(RecordPayment(party_id=2, paid_on=date(2027, 5, 1), amount=Decimal(300)))
-    screen.page.tabs.choose("payments")
+    screen.page.show_subtab("payments")
     screen.settle()
     view = screen.page.payments
     view.list.table.selectRow(0)

@@ -87,7 +87,7 @@ def test_every_breakfast_is_told_from_the_others_in_the_month(
         assert "Mark" in drawn_text
         assert "Comp" in drawn_text
         assert [part in drawn_text for part in ("1/3", "2/3", "3/3")] == [True] * 3
-    screen.page.bar.segment.choose("list")
+    screen.page.show_subtab("event_list")
     (entry,) = (entry for entry in screen.page.model.shown_rows() if entry.title == "Formation")
     (when,) = (column.text for column in screen.page.model.columns if column.key == "date")
     assert plain(when(entry)) == "mar. 15 – jeu. 17"

@@ -67,7 +67,7 @@ def test_today_and_what_runs_are_shown_first(screen: Screen) -> None:
 
 
 def test_the_screen_has_no_cut_text_and_every_control_a_name(screen: Screen) -> None:
-    for prepare in (lambda: None, lambda: screen.page.bar.segment.choose("list"), screen.page.edit_record):
+    for prepare in (lambda: None, lambda: screen.page.show_subtab("event_list"), screen.page.edit_record):
         prepare()
         screen.settle()
         assert_no_cut_text(screen.page)
@@ -141,7 +141,7 @@ def test_an_event_is_opened_by_a_click_and_its_place_found(screen: Screen, qtbot
 
 def test_a_family_is_filtered_in_month_and_list(screen: Screen) -> None:
     page = screen.page
-    page.bar.segment.choose("list")
+    page.show_subtab("event_list")
     assert len(screen.titles()) == 6
     page.bar.choose_group("club")
     assert screen.titles() == ["Club Cyber", "Salon régional"]
@@ -153,7 +153,7 @@ def test_a_family_is_filtered_in_month_and_list(screen: Screen) -> None:
 
 
 def test_the_list_stands_under_headings_of_time(screen: Screen) -> None:
-    screen.page.bar.segment.choose("list")
+    screen.page.show_subtab("event_list")
     model = screen.page.model
     headings = [model.heading_at(line) for line in model.heading_lines()]
     assert headings == ["Aujourd’hui · mardi 1er juin", "Cette semaine", "Ce mois-ci"]
@@ -316,7 +316,7 @@ def menu_of(door: Any) -> QMenu:
 
 def test_the_list_and_the_panel_count_the_registered_alike(screen: Screen, app: Application) -> None:
     page = screen.page
-    page.bar.segment.choose("list")
+    page.show_subtab("event_list")
     assert page.panel.detail is not None
     excused = page.panel.detail.registrations[0]
     screen.context.runner.submit(
@@ -405,7 +405,7 @@ def test_delete_withdraws_a_registration_and_cancels_an_event(screen: Screen, qt
     assert page.panel.detail is not None
     states = [row.state for row in page.panel.detail.registrations]
     assert states.count(RegistrationState.CANCELLED) == 1
-    page.bar.segment.choose("list")
+    page.show_subtab("event_list")
     page.list.select_id("event:3")
     screen.settle()
     qtbot.keyClick(page.list, Qt.Key.Key_Delete)
@@ -435,7 +435,7 @@ def test_an_empty_file_explains_itself(qtbot: QtBot, app_theme: Theme, app: Appl
     screen = show(qtbot, app_theme, app)
     page = screen.page
     assert page._right.isHidden()
-    page.bar.segment.choose("list")
+    page.show_subtab("event_list")
     assert page.views._empty.title.text() == "Aucun événement"
     assert_no_cut_text(page)
 
@@ -570,7 +570,7 @@ def test_the_list_is_printed_with_its_columns_and_its_filter(screen: Screen, tmp
 def test_the_list_is_exported_with_its_columns_and_its_order(screen: Screen, tmp_path: Path) -> None:
     target = tmp_path / "liste.csv"
     screen.context.ask_save = lambda *_args: target
-    screen.page.bar.segment.choose("list")
+    screen.page.show_subtab("event_list")
     screen.page.list.column_layout.set_shown("place", False)
     screen.page.model.sort_by("title", descending=True)
     screen.page.export_rows()

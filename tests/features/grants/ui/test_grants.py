@@ -56,7 +56,7 @@ def prepared(window: MainWindow, hands: SimulatedUser, target: Path) -> tuple[Gr
     """Ctrl+Entrée opens the dossier, and saves it."""
     window.context.ask_save = lambda *_given: target
     window.activateWindow()
-    window.current_page().grants.steps.setFocus()  # type: ignore[union-attr]
+    window.current_page().steps.setFocus()  # type: ignore[union-attr]
     hands.press("Ctrl+Return")
     dialog = QApplication.activeModalWidget()
     assert isinstance(dialog, GrantDossierDialog)
@@ -117,7 +117,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     )
     opened.go_to(BankLinesRoute())
     settle(opened)
-    hands.click(opened.current_page().bank.line.category_buttons["grant"])  # type: ignore[union-attr]
+    hands.click(opened.current_page().line.category_buttons["grant"])  # type: ignore[union-attr]
     grants(opened)
     assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
 

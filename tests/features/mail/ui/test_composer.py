@@ -40,7 +40,7 @@ def composer(opened: MainWindow, hands: SimulatedUser) -> MailComposerPage:
     """Open the composer from the members page on a correspondence to all members."""
     opened.go_to(MembersRoute())
     hands.wait()
-    opened.show_tab("writing")
+    opened.show_page("writing")
     page = opened.current_page()
     assert isinstance(page, MailComposerPage)
     page.start_composing(ComposerRoute(), load_sample_correspondence)
@@ -121,7 +121,7 @@ def test_what_was_changed_is_still_there_after_going_back(
     first = names(composer)[0]
     hands.press("Space", "Esc")
     assert opened.header.isVisible()
-    opened.show_tab("writing")
+    opened.show_page("writing")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
     hands.wait(200)
     assert first not in names(composer)

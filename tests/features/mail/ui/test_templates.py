@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.core.routes import MailRoute
+from secretariat.core.routes import TemplatesRoute
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
@@ -23,14 +23,13 @@ pytestmark = pytest.mark.leaves_home
 
 def models(window: MainWindow, hands: SimulatedUser, name: str) -> TemplateList:
     """Open the template list and select the named template."""
-    window.go_to(MailRoute())
+    window.go_to(TemplatesRoute())
     page = window.current_page()
-    assert isinstance(page, MailPage)
-    page.tabs.choose("wordings")
+    assert isinstance(page, TemplateList)
     hands.wait()
-    page.templates.table.select_id(next(row.id for row in page.templates.model.rows if row.name == name))
-    page.templates.table.setFocus()
-    return page.templates
+    page.table.select_id(next(row.id for row in page.model.rows if row.name == name))
+    page.table.setFocus()
+    return page
 
 
 def get_composer(window: MainWindow) -> MailComposerPage:

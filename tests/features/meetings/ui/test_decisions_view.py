@@ -13,6 +13,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.routes import DecisionsRoute
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.rules import DecisionHorizon, DecisionState
@@ -38,6 +39,10 @@ def shown(page: MeetingsPage) -> list[str]:
     return [line.text for line in page.decisions.model.shown_rows()]
 
 
+def show_all(page: MeetingsPage) -> None:
+    page.right.setCurrentWidget(page.decisions)
+
+
 def add(app: Application, meeting: int, text: str, due_on: date | None = None, **more: object) -> int:
     return app.decisions.save_decision(
         SaveDecision(meeting_id=meeting, text=text, due_on=due_on, **more)  # type: ignore[arg-type]
@@ -49,7 +54,7 @@ def test_what_is_late_comes_first_and_each_chip_counts_its_own(
 ) -> None:
     add(app, meeting, "Relancer la mairie", date(2027, 6, 10), responsible="Karim Khelifi")
     app.decisions.close(add(app, meeting, "Acheter un micro"), "Acheté chez Brume")
-    page.show_decisions()
+    show_all(page)
     settle()
     view = page.decisions
     assert shown(page) == ["Relancer la mairie", "Envoyer le barème"]
@@ -74,7 +79,8 @@ def test_the_first_page_leads_to_what_is_late(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
     add(app, meeting, "Relancer la mairie", date(2027, 6, 10))
-    page.show_late_decisions()
+    show_all(page)
+    page.decisions.go_to(DecisionsRoute(only_late=True))
     settle()
     assert shown(page) == ["Relancer la mairie"]
 
@@ -110,7 +116,7 @@ def test_a_resolution_is_followed_up_with_its_own_words(
 def test_a_decision_is_changed_begun_done_with_its_outcome_and_taken_up_again(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
-    page.show_decisions()
+    show_all(page)
     settle()
     view = page.decisions
     (line,) = view.model.shown_rows()
@@ -153,7 +159,7 @@ def test_a_decision_is_changed_begun_done_with_its_outcome_and_taken_up_again(
 def test_suppr_removes_a_decision_and_the_undo_brings_it_back(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
-    page.show_decisions()
+    show_all(page)
     settle()
     table = page.decisions.table
     table.setFocus()
@@ -184,7 +190,7 @@ def test_the_decisions_of_one_meeting_are_shown_until_the_chip_is_taken_away(
 
 
 def test_the_list_is_printed_as_it_is_shown(page: MeetingsPage, settle: Settle, qtbot: QtBot) -> None:
-    page.show_decisions()
+    show_all(page)
     settle()
     page.print_rows()
     settle()
@@ -195,7 +201,7 @@ def test_the_list_is_printed_as_it_is_shown(page: MeetingsPage, settle: Settle, 
 
 def test_in_a_small_window_the_form_covers_the_list(page: MeetingsPage, settle: Settle) -> None:
     page.resize(911, 460)
-    page.show_decisions()
+    show_all(page)
     settle()
     assert_no_cut_text(page, allow_elided=True)
     page.new_record()
@@ -211,7 +217,7 @@ def test_in_a_small_window_the_form_covers_the_list(page: MeetingsPage, settle: 
 def test_open_decisions_are_put_first_on_the_agenda_of_the_meeting_that_is_chosen(
     page: MeetingsPage, app: Application, settle: Settle, notice_texts: list[str]
 ) -> None:
-    page.show_decisions()
+    show_all(page)
     settle()
     view = page.decisions
     view.carry_over_button.click()

@@ -55,9 +55,6 @@ def test_the_tab_shows_the_meeting_and_cuts_no_word(page: MeetingsPage, settle: 
         settle()
         assert_accessible(page)
         assert_no_cut_text(page, allow_elided=True)
-    page.show_committees()
-    settle()
-    assert_no_cut_text(page, allow_elided=True)
 
 
 def test_a_meeting_of_another_year_is_listed_with_its_year(page: MeetingsPage) -> None:
@@ -126,24 +123,23 @@ def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Applica
 
 
 def test_a_click_on_the_meeting_already_chosen_brings_it_back(page: MeetingsPage, settle: Settle) -> None:
-    """MEETINGS-18: it did nothing while the bodies or the decisions were shown."""
+    """MEETINGS-18: it did nothing while the decisions were shown."""
     point = page.list.view.visualRect(page.list.view.currentIndex()).center()
-    for show in (page.show_committees, page.show_decisions, page.show_minute_book):
-        show()
-        settle()
-        QTest.mouseClick(page.list.view.viewport(), Qt.MouseButton.LeftButton, pos=point)
-        settle()
-        assert page.right.currentWidget() is page.view
+    page.go_to_step("decisions")
+    settle()
+    QTest.mouseClick(page.list.view.viewport(), Qt.MouseButton.LeftButton, pos=point)
+    settle()
+    assert page.right.currentWidget() is page.view
 
 
 def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
     """MEETINGS-18: the left column fell apart."""
-    before = page.list.chips.mapTo(page.list, QPoint()), page.list.committees.mapTo(page.list, QPoint())
+    before = page.list.chips.mapTo(page.list, QPoint())
     page.list.search.setText("xyzzy")
     page.list._apply_filters()
     settle()
     assert page.list.empty.isVisible()
-    assert (page.list.chips.mapTo(page.list, QPoint()), page.list.committees.mapTo(page.list, QPoint())) == before
+    assert page.list.chips.mapTo(page.list, QPoint()) == before
 
 
 def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: MeetingSample) -> None:

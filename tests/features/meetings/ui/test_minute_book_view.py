@@ -6,13 +6,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.minute_book import MinuteBookView
+from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.minute_book import forge_minute_book, seal_minutes
 from tests.helpers.services.minute_book import change
@@ -24,7 +26,6 @@ from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
     context,
     meeting,
     notice_texts,
-    page,
     save_complete_minutes,
     settle,
 )
@@ -36,29 +37,35 @@ def sealed(app: Application, meeting: int) -> None:
     seal_minutes(app, meeting)
 
 
+@pytest.fixture
+def view(context: UiContext, meeting: int, qtbot: QtBot) -> MinuteBookView:
+    view = MinuteBookView(context)
+    qtbot.addWidget(view)
+    view.resize(1366, 680)
+    view.show()
+    return view
+
+
 def preview() -> PrintPreview:
     return next(
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, PrintPreview) and widget.isVisible()
     )
 
 
-def test_an_empty_register_says_how_it_fills(page: MeetingsPage, settle: Settle) -> None:
-    page.list.minute_book_button.click()
+def test_an_empty_register_says_how_it_fills(view: MinuteBookView, settle: Settle) -> None:
     settle()
-    assert page.minute_book.isVisible()
-    assert not page.minute_book.print_button.isEnabled()
-    assert_accessible(page.minute_book)
-    assert_no_cut_text(page.minute_book, allow_elided=True)
+    assert view.isVisible()
+    assert not view.print_button.isEnabled()
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
 
 
 def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle
+    view: MinuteBookView, app: Application, meeting: int, settle: Settle
 ) -> None:
     sealed(app, meeting)
     app.minute_book.add_erratum(meeting, "Lire « 15 voix ».")
-    page.show_minute_book()
     settle()
-    view = page.minute_book
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
     view.verify()
     settle()
@@ -69,32 +76,29 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
 
 
 def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle
+    view: MinuteBookView, app: Application, meeting: int, settle: Settle
 ) -> None:
     sealed(app, meeting)
     change(app, "UPDATE minutes SET body = body || ' Ajout.' WHERE meeting_id = :meeting", meeting=meeting)
-    page.show_minute_book()
     settle()
-    page.minute_book.verify()
+    view.verify()
     settle()
-    result_text = page.minute_book.result.text.text()
+    result_text = view.result.text.text()
     assert "1" in result_text
     assert "le texte du procès-verbal a été modifié" in result_text
-    line = page.minute_book.table.current_row()
+    line = view.table.current_row()
     assert line is not None
     assert line.number == 1
 
 
 def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_request(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle, tmp_path: Path
+    view: MinuteBookView, app: Application, meeting: int, settle: Settle, tmp_path: Path
 ) -> None:
     """MEETINGS-14."""
     sealed(app, meeting)
     app.minute_book.print_minutes(meeting, pdf_path := tmp_path / "PV.pdf")
-    page.context.ask_open = lambda *_args: pdf_path
-    page.show_minute_book()
+    view.context.ask_open = lambda *_args: pdf_path
     settle()
-    view = page.minute_book
 
     def answer(ask: Callable[[], object]) -> str:
         ask()
@@ -116,20 +120,19 @@ def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_reques
 
 
 def test_the_archived_pdf_and_the_printed_register_open_in_the_program(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
+    view: MinuteBookView, app: Application, meeting: int, settle: Settle, qtbot: QtBot
 ) -> None:
     sealed(app, meeting)
-    page.show_minute_book()
     settle()
-    table = page.minute_book.table
+    table = view.table
     table.setFocus()
-    table.select_id(page.minute_book.model.shown_rows()[0].id)
+    table.select_id(view.model.shown_rows()[0].id)
     QTest.keyClick(table, Qt.Key.Key_Return)
     settle()
     shown = preview()
     qtbot.waitUntil(lambda: shown.preview.page_count > 0)
     shown.close()
-    page.minute_book.print_button.click()
+    view.print_button.click()
     settle()
     shown = preview()
     qtbot.waitUntil(lambda: shown.preview.page_count == 1)

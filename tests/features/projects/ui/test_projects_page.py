@@ -12,13 +12,11 @@ from secretariat.core.routes import (
     ChartersRoute,
     LabelRulesRoute,
     LiveMeetingRoute,
-    MeetingsRoute,
     ProjectRoute,
 )
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.features.projects.rules import Opinion, ProjectStage
 from secretariat.features.projects.ui.page import ProjectsPage
@@ -37,14 +35,11 @@ pytestmark = pytest.mark.leaves_home
 def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: SimulatedUser) -> None:
     app = opened.context.opened
     existing = next(row for row in app.projects.projects() if row.title.startswith("Réemploi"))
-    opened.go_to(MeetingsRoute())
+    opened.show_page("projects")
     settle(opened)
-    meetings = opened.current_page()
-    assert isinstance(meetings, MeetingsPage)
-    hands.click(meetings.list.projects)
     page = opened.current_page()
     assert isinstance(page, ProjectsPage)
-    assert opened.header.tab("meetings").isChecked()
+    assert opened.header.tab("network").isChecked()
 
     def typed(*texts: str) -> None:
         assert page.editor is not None
@@ -79,8 +74,6 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
         existing.current_opinion.meeting_id,
         Opinion.LABELLED,
     )
-    hands.click(opened.header.tab("meetings"))
-    assert opened.current_page() is meetings
 
 
 def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> None:

@@ -42,7 +42,9 @@ def choose(menu: QMenu, prefix: str) -> None:
     menu.deleteLater()
 
 
-def test_it_is_reached_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.show_page("report")
+    assert shown(opened).detail is not None
     app = get_app(opened)
     held = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
     opened.go_to(MeetingRoute(held.id))

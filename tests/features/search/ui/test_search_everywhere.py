@@ -25,7 +25,6 @@ from secretariat.features.members.rules import State
 from secretariat.hookspecs.palette import PALETTE_COMMANDS
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.subtabs import SubTabs
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import assembly, get_app
@@ -60,23 +59,23 @@ def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened
     mute = []
     for tab in list_page_keys():
         opened.show_page(tab)
-        parts = opened.current_page().findChild(SubTabs)
-        for key, name in {key: widget.text() for key, widget in parts._tabs.items()}.items() if parts else [("", "")]:
-            if parts is not None:
-                palette = ask(opened, re.sub(r"\d", "", name))
-                palette.dismiss()
-                for route in filter(None, (hit.route for hit in palette.results_view.hits[:3] if hit.result is None)):
-                    opened.go_to(route)
-                    settle(opened)
-                    if parts.isVisible() and parts.current() == key:
-                        break
-                else:
-                    mute.append(name)
-            settle(opened)
-            buttons = [widget for widget in opened.current_page().findChildren(QPushButton) if widget.isVisible()]
-            for button_text in [widget.text() for widget in buttons if widget.property("kind") == "primary"][:1]:
-                if button_text and not titles(ask(opened, re.sub(r"\d.*", "", button_text)), SearchGroup.ACTIONS):
-                    mute.append(button_text)
+        if opened.subtabs is not None:
+            name = opened.subtabs._tabs[tab].text()
+            palette = ask(opened, re.sub(r"\d", "", name))
+            palette.dismiss()
+            for route in filter(None, (hit.route for hit in palette.results_view.hits[:3] if hit.result is None)):
+                opened.go_to(route)
+                settle(opened)
+                if opened.page_key == tab:
+                    break
+            else:
+                mute.append(name)
+        opened.show_page(tab)
+        settle(opened)
+        buttons = [widget for widget in opened.current_page().findChildren(QPushButton) if widget.isVisible()]
+        for button_text in [widget.text() for widget in buttons if widget.property("kind") == "primary"][:1]:
+            if button_text and not titles(ask(opened, re.sub(r"\d.*", "", button_text)), SearchGroup.ACTIONS):
+                mute.append(button_text)
     assert not mute
 
 

@@ -1,0 +1,165 @@
+"""Test the tabs, their sub-tabs, and how the window follows the switches of the optional features."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLineEdit
+
+from secretariat import bootstrap
+from secretariat.core.registry import get_features, list_optional_features
+from secretariat.core.resources import resource_path
+from secretariat.core.routes import DataRequestsRoute, FeatureSettingsRoute, MembersRoute, PaymentsRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.hookspecs.window import PAGES, Tab
+from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
+from secretariat.ui.shell.help_and_about_dialogs import HelpDialog, read_help_page
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import find_settings, settle
+
+ALWAYS_ON = frozenset(name for name, feature in get_features().items() if not feature.is_optional)
+
+
+def read_tabs(window: MainWindow) -> dict[str, list[str]]:
+    """Click each visible tab, and return the labels of its sub-tabs without their counts."""
+    labels = {}
+    for button in (window.header.tab(tab) for tab in Tab):
+        if button.isVisible():
+            button.click()
+            row = window.subtabs.buttons if window.subtabs is not None else []
+            labels[button.accessibleName()] = [subtab.text().partition(" · ")[0] for subtab in row]
+    return labels
+
+
+def switch(window: MainWindow, name: str, is_enabled: bool) -> None:
+    window.context.opened.association.set_feature_enabled(name, is_enabled)
+    settle(window)
+
+
+def switch_all_off(window: MainWindow) -> None:
+    for feature in list_optional_features():
+        window.context.opened.association.set_feature_enabled(feature.name, False)
+    settle(window)
+
+
+@pytest.mark.smoke
+def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWindow) -> None:
+    assert read_tabs(opened) == {
+        "Accueil": [],
+        "Adhérents": [],
+        "Cotisations": [
+            "À encaisser",
+            "Cotisations",
+            "Paiements",
+            "Tarifs",
+            "Comptable",
+            "Banque",
+            "Factures",
+            "Subventions",
+        ],
+        "Événements": ["Calendrier", "Liste"],
+        "Réunions": ["Réunions", "Bureau et conseil", "Décisions", "Registre", "Rapport d’activité"],
+        "Courrier": ["Envois", "Modèles", "Lettre d’information", "Presse"],
+        "Réseau": ["Commissions et bénévolat", "Projets", "Chartes"],
+    }
+
+
+@pytest.mark.smoke
+def test_features_that_are_off_have_no_tab_and_their_routes_say_so(opened: MainWindow) -> None:
+    switch_all_off(opened)
+    tabs = read_tabs(opened)
+    assert "Réseau" not in tabs
+    assert "tab:network" not in opened.menus.actions
+    assert tabs["Cotisations"] == ["À encaisser", "Cotisations", "Paiements", "Tarifs", "Comptable"]
+    assert tabs["Courrier"] == ["Envois", "Modèles"]
+    notices: list[Any] = []
+    opened.context.notices.posted.connect(notices.append)
+    hidden = [spec for spec in PAGES.all() if spec not in PAGES.enabled(ALWAYS_ON)]
+    for spec in hidden:
+        opened.go_to(spec.routes[0]())
+    assert opened.page_key == "mail"
+    assert [notice.text for notice in notices] == ["Cette fonctionnalité est désactivée."] * len(hidden)
+    switch(opened, "projects", True)
+    assert read_tabs(opened)["Réseau"] == []
+    assert opened.page_key == "projects"
+
+
+def test_a_switch_in_the_settings_removes_the_page_shown_and_undo_brings_it_back(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.show_page("press")
+    opened.go_to(FeatureSettingsRoute())
+    settle(opened)
+    section: Any = find_settings(opened).section("features")
+    section.switches["press"].click()
+    settle(opened)
+    assert "press" not in opened.context.features
+    assert opened.page_key == "mail"
+    hands.press("Ctrl+Z")
+    settle(opened)
+    assert section.isVisible()
+    assert section.switches["press"].isChecked()
+    assert opened.subtabs is not None
+    assert opened.subtabs.buttons[-1].text() == "Presse"
+    find_settings(opened).accept()
+
+
+def test_a_switch_at_another_workstation_keeps_what_is_being_typed(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.show_page("members")
+    settle(opened)
+    opened.new_record()
+    settle(opened)
+    hands.type("Atelier")
+    field = QApplication.focusWidget()
+    other = bootstrap.open_association(opened.context.opened.store.target, Settings(seat="other"))
+    other.association.set_feature_enabled("press", False)
+    other.store.close()
+    opened._poll_changes()
+    settle(opened)
+    assert "press" not in opened.context.features
+    assert isinstance(field, QLineEdit)
+    assert (field.text(), field.hasFocus()) == ("Atelier", True)
+
+
+def test_a_tab_returns_to_its_last_page_and_keys_go_through_the_row(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(PaymentsRoute())
+    hands.press("Ctrl+1", "Ctrl+3")
+    assert opened.page_key == "payments"
+    hands.press("Ctrl+Tab", "Ctrl+Tab")
+    assert opened.page_key == "accountant"
+    hands.press("Ctrl+4", "Ctrl+F")
+    assert opened.subtabs is not None
+    assert opened.subtabs.current() == "event_list"
+
+
+def test_data_requests_are_in_the_settings_which_close_for_a_page(opened: MainWindow) -> None:
+    opened.go_to(DataRequestsRoute())
+    settings = find_settings(opened)
+    assert settings.section("requests").isVisible()
+    opened.go_to(MembersRoute())
+    assert not settings.isVisible()
+
+
+def test_the_question_mark_opens_the_help_without_the_features_that_are_off(opened: MainWindow) -> None:
+    switch_all_off(opened)
+    opened.show_tab("dues")
+    opened.header.help.click()
+    dialog = opened.findChild(HelpDialog)
+    assert dialog is not None
+    assert "Le dossier du comptable" in dialog.reader.toPlainText()
+    assert "Subventions" not in dialog.reader.toPlainText()
+    assert not {"projects", "pledges"} & dialog._buttons.keys()
+    dialog.reject()
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("language", ["fr", "en"])
+def test_help_markers_name_features_and_are_never_shown(language: str) -> None:
+    for page, _title, _icon in HELP_PAGES:
+        source = resource_path("help", language, f"{page}.md").read_text(encoding="utf-8")
+        assert set(re.findall(r"<!-- /?(\w+) -->", source)) <= get_features().keys() - ALWAYS_ON
+        for features in (ALWAYS_ON, get_features()):
+            assert "<!--" not in read_help_page(page, features, language)
