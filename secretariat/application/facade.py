@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
-from secretariat.application.models_and_lazy_imports import lazy_import, lazy_service
+from secretariat.application.models_and_lazy_imports import lazy_service
 from secretariat.core.clock import Clock
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
@@ -57,11 +57,10 @@ if TYPE_CHECKING:
     from secretariat.features.merge.service import MergeService
     from secretariat.features.press.service import PressService
     from secretariat.features.press.service.release_documents import PressDocumentsService
+    from secretariat.features.privacy.rows import ErasureResult
     from secretariat.features.privacy.service import PrivacyService
-    from secretariat.features.projects.service import ProjectsService
-    from secretariat.features.related_members.service import RelatedMembersService
     from secretariat.features.reports.service import ReportsService
-    from secretariat.features.reports.service.member_year_summary import MemberYearsService
+    from secretariat.features.reports.year_summary import MemberYearsService
     from secretariat.features.search.service import SearchService
     from secretariat.features.tasks.service import NotesService
 
@@ -71,8 +70,6 @@ S = TypeVar("S")
 class Application:
     """Give access to the services of an open association. Each service call is one action."""
 
-    related_members: RelatedMembersService = lazy_service("features.related_members.service:RelatedMembersService")
-    projects: ProjectsService = lazy_service("features.projects.service:ProjectsService")
     charters: ChartersService = lazy_service("features.charters.service:ChartersService")
     charter_documents: CharterDocumentsService = lazy_service(
         "features.charters.service.letters_and_exports:CharterDocumentsService"
@@ -253,7 +250,7 @@ class Application:
 
     @cached_property
     def member_years(self) -> MemberYearsService:
-        from secretariat.features.reports.service.member_year_summary import MemberYearsService
+        from secretariat.features.reports.year_summary import MemberYearsService
 
         return self.service(MemberYearsService)
 
@@ -374,8 +371,6 @@ class Application:
         with self.store.read() as unit:
             return load_journal_history(unit.session, table=table, row_id=row_id, limit=limit, before_id=before_id)
 
-    anonymise = lazy_import("features.privacy.anonymise_with_search_index:anonymise")
-
     def print_cards(
         self,
         target: Path,
@@ -396,6 +391,16 @@ class Application:
     def print_attendance_sheet(self, reference: str, target: Path, progress: Progress | None = None) -> int:
         """Write the attendance sheet of a meeting to a PDF and return the number of pages."""
         return self.minutes.print_attendance_sheet(self.meetings.find(reference), target, progress)
+
+    def anonymise(
+        self, person_ids: Collection[int], *, with_documents: bool = False, progress: Progress | None = None
+    ) -> ErasureResult:
+        """Anonymise people through the privacy service and discard the search index, so that it is rebuilt."""
+        self.search.clear_index()  # the database log cannot be truncated while the indexer is reading
+        try:
+            return self.privacy.anonymise(person_ids, with_documents=with_documents, progress=progress)
+        finally:
+            self.search.clear_index()
 
     def backups(self) -> list[Backup]:
         """Return the local backups, newest first; empty for a server database."""

@@ -58,8 +58,8 @@ from secretariat.features.member_directory.ui.unmerge_dialog import UnmergeDialo
 from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
-from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
-from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog, open_erasure_dialog
+from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog

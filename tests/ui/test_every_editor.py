@@ -62,10 +62,10 @@ import secretariat.features.members.ui.custom_field_settings
 import secretariat.features.newsletter.ui.block_editor
 import secretariat.features.newsletter.ui.tenders_block
 import secretariat.features.press.ui.page
-import secretariat.features.privacy.ui.gdpr_request_dialog
-import secretariat.features.privacy.ui.retention_periods
+import secretariat.features.privacy.ui.data_requests
+import secretariat.features.privacy.ui.retention_and_erasure
 import secretariat.features.projects.ui.workflow_step_forms
-import secretariat.features.related_members.ui.related_voters_dialog
+import secretariat.features.related_members.ui
 import secretariat.features.tasks.ui.shared.note_composer
 import secretariat.features.tasks.ui.shared.task_and_note_dialogs
 import secretariat.features.volunteering.ui.hours
@@ -752,9 +752,9 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"512000": "512100"},
         {"530000": "531000"},
     ),
-    (secretariat.features.related_members.ui.related_voters_dialog, the_limits, {"days": "33"}, {"sponsored": "9"}),
+    (secretariat.features.related_members.ui, the_limits, {"days": "33"}, {"sponsored": "9"}),
     (
-        secretariat.features.privacy.ui.retention_periods,
+        secretariat.features.privacy.ui.retention_and_erasure,
         _years,
         {list(DEFAULT_RETENTION_YEARS)[1]: "7"},
         {list(DEFAULT_RETENTION_YEARS)[2]: "8"},
@@ -867,9 +867,7 @@ ELSEWHERE = {
     secretariat.features.member_directory.ui.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),
-    secretariat.features.privacy.ui.gdpr_request_dialog: (
-        "one line of the register, refused when it is no longer the same"
-    ),
+    secretariat.features.privacy.ui.data_requests: ("one line of the register, refused when it is no longer the same"),
     secretariat.features.meetings.ui.live_meeting.proxies_view: "steps, nothing typed",
 }
 
@@ -927,7 +925,7 @@ BLIND = {
     (secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
     (secretariat.features.meetings.ui.live_meeting.new_resolution_editor, SaveResolution),
     (secretariat.features.member_directory.ui.filter_controller_and_dialog, SaveList),
-    (secretariat.features.privacy.ui.gdpr_request_dialog, SaveDataRequest),
+    (secretariat.features.privacy.ui.data_requests, SaveDataRequest),
     # A step, judged by what stands then.
     AdmitMembers,
     CallDues,

@@ -45,7 +45,7 @@ import secretariat.features.meetings.minute_book.service.generate_official_docum
 import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.mobile_checkin.web_page
-import secretariat.features.privacy.service.answer_access_request
+import secretariat.features.privacy.access_request
 import secretariat.features.search.ui.open_document
 import secretariat.formats.eml_writer
 import secretariat.formats.icalendar_writer
@@ -111,7 +111,7 @@ OPENERS = {
     secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log: "the fingerprint log",
     secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
-    secretariat.features.privacy.service.answer_access_request: "a new file, made by replacing",
+    secretariat.features.privacy.access_request: "a new file, made by replacing",
     secretariat.core.search_query: "the synonyms of the program",
     secretariat.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",

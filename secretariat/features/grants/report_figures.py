@@ -29,9 +29,9 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     to_hundredths,
 )
-from secretariat.features.reports.queries.financial_figures import count_dues
+from secretariat.features.reports.queries.figures import count_dues
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
-from secretariat.features.reports.service.api import load_frozen_headlines
+from secretariat.features.reports.service import load_frozen_headlines
 
 
 def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:

@@ -14,7 +14,7 @@ from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import find_custom_merge_fields
 from secretariat.features.members.rules.extra_fields import format_extra_value
-from secretariat.features.privacy.personal_data_export_files import build_dossier_json, build_dossier_pdf
+from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.features.privacy.rows import PersonalDataDossier
 
 DATA_PDF_KEY, DATA_JSON_KEY = "data", "portable"

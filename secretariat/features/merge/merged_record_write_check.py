@@ -32,7 +32,7 @@ def check_no_write_to_absorbed(unit: WriteUnit) -> None:
     if len(references) <= _MAX_FILTER_IDS:
         query = query.where(PartyMerge.absorbed_id.in_({id_ for _table, id_ in references}))
     for absorbed_id, kept_id in unit.session.execute(query):
-        from secretariat.features.merge.queries.fk_policy import SEALED_TABLES
+        from secretariat.features.merge.policies import SEALED_TABLES
 
         if any(id_ == absorbed_id and table not in SEALED_TABLES for table, id_ in references):
             raise UserError(

@@ -20,13 +20,22 @@ from secretariat.features.members.mutations.membership_states import change_memb
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.merge import queries
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath
-from secretariat.features.merge.mutations import change_employer
-from secretariat.features.merge.mutations.merge_records import apply_merge
-from secretariat.features.merge.mutations.record_death import record_death
-from secretariat.features.merge.mutations.unmerge_records import unmerge_records
-from secretariat.features.merge.queries import employer_change_impact, merge_preview, unmerge_preview
-from secretariat.features.merge.queries.death_impact import load_death_impact
-from secretariat.features.merge.queries.field_comparison import compare_fields
+from secretariat.features.merge.departures import (
+    add_person_as_contact,
+    change_firm,
+    find_namesake_contacts,
+    load_death_impact,
+    load_departure_impact,
+    record_death,
+)
+from secretariat.features.merge.mutations import apply_merge, unmerge_records
+from secretariat.features.merge.queries import (
+    build_merge_preview,
+    build_unmerge_preview,
+    compare_fields,
+    find_duplicate_dues,
+    find_merge_obstacle,
+)
 from secretariat.features.merge.rows import DepartureImpact, MergePreview, Namesake
 from secretariat.features.merge.rules import CannotMergeError, ContactChangeError
 
@@ -39,7 +48,7 @@ class MergeService(BaseService):
 
     merges = query_method(queries.load_merges)
     find_id_by_member_number = query_method(queries.find_id_by_member_number)
-    preview_unmerge = query_method(unmerge_preview.build_unmerge_preview)
+    preview_unmerge = query_method(build_unmerge_preview)
 
     def compare(self, one_id: int, other_id: int, *, kept_id: int | None = None) -> MergePreview:
         """Preview the merge of two records; the older membership is kept unless ``kept_id`` is given.
@@ -53,7 +62,7 @@ class MergeService(BaseService):
                 both,
                 key=lambda record: (not record.memberships, record.id != kept_id, queries.seniority_sort_key(record)),
             )
-            return merge_preview.build_merge_preview(unit.session, order[0], order[1], today, self._store.clock.now())
+            return build_merge_preview(unit.session, order[0], order[1], today, self._store.clock.now())
 
     def merge(self, command: MergeRecords) -> int:
         """Merge two records with their dues, contacts and other rows; return the merge's id.
@@ -71,13 +80,11 @@ class MergeService(BaseService):
                 raise CannotMergeError(N_("Only “{name}” is a member: keep that record."), name=absorbed.name)
             people = queries.find_shared_contacts(session, kept, absorbed, today)
             shared = [(one.person_id, other.person_id) for one, other in people]
-            if error := merge_preview.find_merge_obstacle(
-                session, [*ids, *(person_id for both in shared for person_id in both)]
-            ):
+            if error := find_merge_obstacle(session, [*ids, *(person_id for both in shared for person_id in both)]):
                 raise error
             differing = compare_fields(session, kept, absorbed)[0]
             merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
-            for duplicate in merge_preview.find_duplicate_dues(session, *ids):
+            for duplicate in find_duplicate_dues(session, *ids):
                 staying, other = (unit.get(Due, due.id) for due in duplicate.pick_due_to_keep(command.staying))
                 merge_dues(unit, staying, other, today)
                 session.flush()
@@ -119,12 +126,12 @@ class MergeService(BaseService):
         """List the roles affected if a contact leaves on ``on`` (default: today). Raises ``NotFoundError``."""
         with self._store.read() as unit:
             today = self._today(unit)
-            return employer_change_impact.load_departure_impact(unit.session, contact_id, on or today, today, joins_id)
+            return load_departure_impact(unit.session, contact_id, on or today, today, joins_id)
 
     def find_namesakes(self, name: str, excluded_id: int) -> tuple[Namesake, ...]:
         """Return the contacts with this name in organisations other than ``excluded_id``."""
         with self._store.read() as unit:
-            return employer_change_impact.find_namesake_contacts(unit.session, name, excluded_id, self._today(unit))
+            return find_namesake_contacts(unit.session, name, excluded_id, self._today(unit))
 
     def change_firm(self, command: ChangeFirm) -> None:
         """Move a contact to another organisation.
@@ -132,7 +139,7 @@ class MergeService(BaseService):
         Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
         """
         with self._store.write(N_("Changed organisation")) as unit:
-            change_employer.change_firm(unit, command, self._today(unit))
+            change_firm(unit, command, self._today(unit))
 
     def preview_death(self, contact_id: int, on: date | None = None) -> DepartureImpact:
         """List the roles that a contact's death on ``on`` (default: today) ends. Raises ``NotFoundError``."""
@@ -159,7 +166,7 @@ class MergeService(BaseService):
                 raise ContactChangeError(
                     N_("“{name}” is an organisation: only a person is a contact."), name=person.name
                 )
-            firm = change_employer.add_person_as_contact(unit, person, command)
+            firm = add_person_as_contact(unit, person, command)
             unit.label(N_("{person} added to {name}"), person=person.name, name=firm.name)
             if command.resigns:
                 membership, reason = load_latest_membership(unit, person.id), _("Contact of {name}", name=firm.name)

@@ -12,7 +12,7 @@ from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.press.rows import PressFigures
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_year_span
-from secretariat.features.reports.service.api import compute_current_headlines, load_frozen_headlines
+from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines
 
 _YEARS_BACK = 3  # an older report no longer describes the association
 

@@ -80,7 +80,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_requests_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.gdpr_request_register import GdprRequestsSection
+    from secretariat.features.privacy.ui.data_requests import GdprRequestsSection
 
     return GdprRequestsSection
 
@@ -100,7 +100,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_lapsed_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.expired_retention_list import ExpiredRetentionSection
+    from secretariat.features.privacy.ui.retention_and_erasure import ExpiredRetentionSection
 
     return ExpiredRetentionSection
 
@@ -120,7 +120,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_years_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.retention_periods import RetentionPeriodsSection
+    from secretariat.features.privacy.ui.retention_and_erasure import RetentionPeriodsSection
 
     return RetentionPeriodsSection
 

@@ -1,4 +1,4 @@
-"""Define the commands for projects that apply for the label, and for the action plan."""
+"""Define the commands for projects that apply for the label."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from secretariat.core.locale_formatting import format_long_date, format_short_da
 
 if TYPE_CHECKING:
     from secretariat.features.projects.rows import ProjectRow
+    from secretariat.features.projects.service import ProjectsService
 
 
 def add_commands(commands: Any) -> None:
@@ -50,7 +51,7 @@ def list_projects(context: CommandContext, arguments: Any) -> None:
     """Print the projects that apply for the label, optionally of one closing year."""
     from secretariat.features.projects import text as projects_text
 
-    rows = [row for row in context.app.projects.projects() if arguments.year in (None, row.closes_on.year)]
+    rows = [row for row in _get_service(context).projects() if arguments.year in (None, row.closes_on.year)]
     if arguments.json:
         echo_json([_serialize_project(row) for row in rows])
     elif not rows:
@@ -144,7 +145,9 @@ def show_deadlines(context: CommandContext, arguments: Any) -> None:
 
     app = context.app
     closes_on = parse_date(arguments.closing, DateTense.COMING, app.today)
-    days = compute_project_deadlines(closes_on, app.projects.rules().delays, app.association.detail().territory)
+    days = compute_project_deadlines(
+        closes_on, _get_service(context).rules().delays, app.association.detail().territory
+    )
     if arguments.json:
         echo_json(days)
         return
@@ -161,7 +164,7 @@ def show_deadlines(context: CommandContext, arguments: Any) -> None:
 def issue_attestations(context: CommandContext, arguments: Any) -> None:
     """Assign numbers to the attestations of the labels awarded at a meeting."""
     app = context.app
-    numbers = app.projects.issue_attestations(app.meetings.find(arguments.meeting))
+    numbers = _get_service(context).issue_attestations(app.meetings.find(arguments.meeting))
     if arguments.json:
         echo_json({"numbers": numbers})
     else:
@@ -171,26 +174,32 @@ def issue_attestations(context: CommandContext, arguments: Any) -> None:
 def print_attestation(context: CommandContext, arguments: Any) -> None:
     """Write the attestation of a project's label as a PDF."""
     target = check_document_path(arguments.file, ending=".pdf")
-    context.app.projects.print_attestation(_load_project(context, arguments.id).id, target)
+    _get_service(context).print_attestation(_load_project(context, arguments.id).id, target)
     echo_saved(target, as_json=arguments.json)
 
 
 def print_grid(context: CommandContext, arguments: Any) -> None:
     """Write a project's scoring grid as a PDF."""
     target = check_document_path(arguments.file, ending=".pdf")
-    context.app.projects.print_grid(_load_project(context, arguments.id).id, target)
+    _get_service(context).print_grid(_load_project(context, arguments.id).id, target)
     echo_saved(target, as_json=arguments.json)
+
+
+def _get_service(context: CommandContext) -> ProjectsService:
+    from secretariat.features.projects.service import ProjectsService
+
+    return context.app.service(ProjectsService)
 
 
 def _load_project(context: CommandContext, project_id: int) -> ProjectRow:
     try:
-        return context.app.projects.project(project_id)
+        return _get_service(context).project(project_id)
     except NotFoundError as error:
         raise NotFoundError(N_("No project has the number {number}: look at “projects”."), number=project_id) from error
 
 
 def _serialize_project(row: ProjectRow) -> dict[str, Any]:
-    from secretariat.features.projects.rules.scoring_grid import truncate_score
+    from secretariat.features.projects.rules import truncate_score
 
     field_names = "id title carrier partners call_title closes_on budget asked stage due_on proposal stop aid aid_on"
     current = row.current_opinion

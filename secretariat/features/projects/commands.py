@@ -9,8 +9,14 @@ from decimal import Decimal
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.projects.rules import Opinion, ProjectLeadTimes, ProjectProgress, ProjectStopReason
-from secretariat.features.projects.rules.scoring_grid import MAX_CRITERIA, MAX_MARK
+from secretariat.features.projects.rules import (
+    MAX_CRITERIA,
+    MAX_MARK,
+    Opinion,
+    ProjectLeadTimes,
+    ProjectProgress,
+    ProjectStopReason,
+)
 
 THRESHOLD_FIELDS = ("labelled_from", "reserves_from", "adjourned_from")
 _NEGATIVE = N_("Type an amount above zero, or leave the field empty.")

@@ -8,12 +8,14 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.models import Meeting, Roll
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Contact
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Examination
 
 
@@ -31,7 +33,7 @@ def update_project_recusals(unit: WriteUnit) -> None:
     query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
     query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
     if pending_votes := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
-        from secretariat.features.projects.record_recusals import recuse_conflicted_members
+        from secretariat.features.projects.resolutions import recuse_conflicted_members
 
         rows = (
             *(session.get(Mandate, mandate_id) for mandate_id in seats),
@@ -51,7 +53,7 @@ def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:
         unit.session.get(Resolution, resolution_id) for resolution_id in unit.find_changed_rows(Resolution, "state")
     )
     rejected = {vote.id: vote.meeting_id for vote in votes if vote and vote.state is ResolutionState.REJECTED}
-    if not rejected:
+    if not rejected or FEATURE.name not in load_enabled_features(unit.session):
         return
     examined = select(Examination.resolution_id).where(Examination.resolution_id.in_(rejected))
     if (vote_id := unit.session.scalar(examined.limit(1))) is None:

@@ -28,6 +28,7 @@ from secretariat.features.projects.commands import (
     WriteOpinion,
 )
 from secretariat.features.projects.rules import Opinion, ProjectProgress
+from secretariat.features.projects.service import ProjectsService
 
 _FRANCS_PER_EURO = 120  # approximate
 
@@ -128,7 +129,7 @@ class _LabelCommitteeSimulator:
     def create_project(self, sample: _SampleProject, call: str, closes_on: date, partner: str = "") -> int:
         """Save a sample project's application and return its id."""
         budget = Decimal(sample.budget_thousands * 1000 * self.rate)
-        project_id: int = self.services.projects.save_project(
+        project_id: int = self.services.service(ProjectsService).save_project(
             SaveProject(
                 title=sample.title,
                 summary=sample.summary,
@@ -149,7 +150,7 @@ class _LabelCommitteeSimulator:
 
         ``partner`` takes part in the second project.
         """
-        service, meeting_id = self.services.projects, None
+        service, meeting_id = self.services.service(ProjectsService), None
         for rank, sample in enumerate(projects):
             project_id = self.create_project(sample, call, closes_on, partner if rank == 1 else "")
             service.admit(project_id)
@@ -210,8 +211,8 @@ class _LabelCommitteeSimulator:
         """Issue a meeting's attestations and record the letters to the applicants as sent."""
         services = self.services
         with self.freeze_clock(held_on):
-            services.projects.issue_attestations(meeting_id)
-            letters = services.projects.build_notifications(meeting_id)
+            services.service(ProjectsService).issue_attestations(meeting_id)
+            letters = services.service(ProjectsService).build_notifications(meeting_id)
             channels = {
                 addressee.party_id: (addressee.channel,)
                 for addressee in letters.addressees
@@ -267,8 +268,8 @@ def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_ful
             _FORMER, f"Innovation collaborative {former.year}", former, _compute_closing_date(former)
         )
         committee.send_notifications(meeting_id, former)
-        funded = services.projects.projects()[0]
-        services.projects.save_follow_up(
+        funded = services.service(ProjectsService).projects()[0]
+        services.service(ProjectsService).save_follow_up(
             SaveFollowUp(
                 project_id=funded.id,
                 noted_on=today - timedelta(days=8),

@@ -124,11 +124,13 @@ def _list_mailing_kinds() -> Sequence[MailingKind]:
 
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    from secretariat.features.projects.service import ProjectsService
+
     match route:
         case NotifyOpinionsRoute(meeting_id, project_id):
-            return app.projects.build_notifications(meeting_id, project_id)
+            return app.service(ProjectsService).build_notifications(meeting_id, project_id)
         case RequestProjectNewsRoute(project_id):
-            return app.projects.build_news_requests(project_id)
+            return app.service(ProjectsService).build_news_requests(project_id)
     return None
 
 

@@ -10,15 +10,15 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rules import StaleReason
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.projects import FEATURE
-from secretariat.features.projects.service.letter_and_pdf_generation import is_project_letter_stale
-from secretariat.features.projects.text.letter_templates import TEMPLATES
+from secretariat.features.projects.service import ProjectsService, is_project_letter_stale
+from secretariat.features.projects.text import TEMPLATES
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
-    service = app.projects
+    service = app.service(ProjectsService)
     voted = [
         (row.id, opinion) for row in service.projects() if (opinion := row.current_opinion) and opinion.is_complete
     ]

@@ -20,9 +20,9 @@ from secretariat.features.projects.rules import (
     ProjectProgress,
     ProjectStage,
     ProjectStopReason,
+    ScoringGrid,
     next_follow_up,
 )
-from secretariat.features.projects.rules.scoring_grid import ScoringGrid
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

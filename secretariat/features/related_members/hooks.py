@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.meetings.rows import MeetingDetail
-    from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+    from secretariat.features.related_members.ui import RelatedVotersDialog
     from secretariat.ui.page_base import Page
 
 
@@ -52,7 +52,7 @@ def _is_assembly(meeting: MeetingDetail) -> bool:
 
 
 def _open_dialog(page: Page, request: MeetingToolRequest) -> RelatedVotersDialog:
-    from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+    from secretariat.features.related_members.ui import RelatedVotersDialog
 
     dialog = RelatedVotersDialog(page, request.meeting_id)
     dialog.open()

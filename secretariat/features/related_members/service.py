@@ -1,24 +1,282 @@
-"""Report related voters to guard against a takeover; only the thresholds are stored (decision 060)."""
+"""Find and print the relations between an assembly's voters; only the thresholds are stored (decision 060)."""
 
 from __future__ import annotations
 
-from sqlalchemy import select
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date, datetime, timedelta
+from typing import Any
 
+from sqlalchemy import or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import name_key, split_words
 from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.dues.models import Allocation, Due, Payment
+from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.related_members import queries
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.members.models import Contact, ContactRole, Membership, Party
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.rules import ContactRoleKind, PartyKind
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.related_members.models import RelatedMembersSettings
-from secretariat.features.related_members.report_pdf import write_findings
-from secretariat.features.related_members.rows import RelatedVotersReport
+from secretariat.features.related_members.rows import RelatedVotersReport, ReportedProxyHolder, VoterGroupWeight
+from secretariat.features.related_members.rules import (
+    MemberRelationKind,
+    RelatedMembersLimits,
+    find_controlled_voters,
+    find_shared_facts,
+    get_private_domain,
+    group_related_members,
+    reaches_percent,
+)
+from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.block_layout import Block, gap, paragraph
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
+from secretariat.pdf.styles import INK_SOFT, MARGIN, TEXT_WIDTH
+from secretariat.pdf.writer import create_pdf
+
+Fact = tuple[int, MemberRelationKind, object, str]
+_VALID_PROXY_STATES = (ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.SUSPENDED)
+_EXCESS_PROXY_STATES = (ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED)
+
+
+def load_report_limits(session: Session) -> RelatedMembersLimits:
+    """Load the association's thresholds for the related members report, or the defaults."""
+    row = session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
+    return copy_fields(RelatedMembersLimits, row) if row else RelatedMembersLimits()
+
+
+def load_related_voters(session: Session, meeting: Meeting, now: datetime, today: date) -> RelatedVotersReport:
+    """Analyse an assembly's voters for related groups, recent admissions and concentrated proxies.
+
+    For a closed assembly, the attendance at its closing is used.
+    """
+    detail, thresholds = load_live_meeting_detail(session, meeting, now=now, today=today), load_report_limits(session)
+    moment, is_in_room = detail.snapshot(), detail.opened_at is not None
+    voters, parties = moment.electors, {party.id: party for party in session.scalars(select(Party))}
+    if is_in_room:
+        holder_by_voter = {voter_id: voter_id for voter_id in moment.present} | dict(moment.represented)
+    else:
+        holder_by_voter = {voter_id: voter_id for voter_id in voters} | {
+            proxy.giver_id: proxy.holder_id
+            for proxy in moment.evaluated_proxies
+            if proxy.standing in _VALID_PROXY_STATES and proxy.holder_id and proxy.giver_id in voters
+        }
+    votes = sum(voters[voter_id].votes for voter_id in holder_by_voter)
+    on = min(today, meeting.held_on)
+    facts = [
+        *_iter_record_facts(parties, voters),
+        *_iter_representative_facts(session, parties, on),
+        *_iter_payment_facts(session, parties, on),
+    ]
+    association_domain = get_private_domain(load_association(session).email)
+    facts = [
+        fact for fact in facts if fact[0] in voters and fact[1:3] != (MemberRelationKind.DOMAIN, association_domain)
+    ]
+    groups, weak = group_related_members(find_shared_facts(facts))
+    weighed = []
+    for group in groups:
+        held = find_controlled_voters(group.party_ids, holder_by_voter)
+        count = sum(voters[voter_id].votes for voter_id in held)
+        weighed.append(
+            VoterGroupWeight(
+                group=group,
+                proxies=sum(holder_by_voter[voter_id] != voter_id for voter_id in held),
+                votes=count,
+                is_over_limit=reaches_percent(count, votes, thresholds.group_percent),
+                makes_quorum=is_in_room and _is_needed_for_quorum(detail, moment, held),
+            )
+        )
+    reported = [
+        weighed_group
+        for weighed_group in weighed
+        if not is_in_room or weighed_group.is_over_limit or weighed_group.makes_quorum
+    ]
+    newcomers = _load_recent_admissions(session, voters, meeting.held_on - timedelta(days=thresholds.days))
+    sponsors = find_shared_facts(
+        fact for fact in facts if fact[1] is MemberRelationKind.SPONSOR and fact[0] in newcomers
+    )
+    return RelatedVotersReport(
+        title=meeting.title,
+        held_on=meeting.held_on,
+        today=today,
+        statutes=detail.statutes,
+        limits=thresholds,
+        names={id_: party.name for id_, party in parties.items()},
+        is_in_room=is_in_room,
+        voters=len(voters),
+        votes=votes,
+        groups=tuple(sorted(reported, key=lambda weighed_group: -weighed_group.votes)),
+        smaller_groups=len(weighed) - len(reported),
+        weak_links=tuple(link for link in weak if link.kind is MemberRelationKind.ADDRESS),
+        newcomers=newcomers,
+        is_surge=reaches_percent(len(newcomers), len(voters), thresholds.newcomers_percent),
+        sponsors=tuple(link for link in sponsors if len(link.party_ids) >= thresholds.sponsored),
+        holders=_find_proxy_holders(moment, thresholds.proxies),
+    )
+
+
+def _is_needed_for_quorum(detail: LiveMeetingDetail, moment: PresenceSnapshot, held: Collection[int]) -> bool:
+    quorum, statutes = moment.quorum, detail.statutes
+    counts = {
+        ParticipationMode.ROOM: True,
+        ParticipationMode.REMOTE: statutes.quorum_counts_remote,
+        None: statutes.quorum_counts_represented,
+    }
+    weight = sum(
+        moment.electors[voter_id].votes if quorum.counts_votes else 1
+        for voter_id in held
+        if counts[moment.present.get(voter_id)]
+    )
+    return quorum.threshold is not None and quorum.counted - weight < quorum.threshold <= quorum.counted
+
+
+def _find_proxy_holders(moment: PresenceSnapshot, threshold: int) -> tuple[ReportedProxyHolder, ...]:
+    proxies_by_holder = defaultdict(list)
+    for proxy in moment.evaluated_proxies:
+        if proxy.holder_id is not None and proxy.standing in (*_VALID_PROXY_STATES, *_EXCESS_PROXY_STATES):
+            proxies_by_holder[proxy.holder_id].append(proxy)
+    holders = (
+        ReportedProxyHolder(
+            party_id=id_,
+            givers=tuple(proxy.giver_id for proxy in held),
+            beyond=sum(proxy.standing in _EXCESS_PROXY_STATES for proxy in held),
+        )
+        for id_, held in proxies_by_holder.items()
+    )
+    return tuple(
+        sorted(
+            (holder for holder in holders if len(holder.givers) >= threshold or holder.beyond),
+            key=lambda holder: -len(holder.givers),
+        )
+    )
+
+
+def _load_recent_admissions(session: Session, voters: Collection[int], since: date) -> dict[int, date]:
+    rows = session.execute(
+        select_current_memberships(Membership.party_id, Membership.admitted_on, Membership.joined_on)
+    )
+    days = {id_: admitted or joined or date.min for id_, admitted, joined in rows if id_ in voters}
+    return {id_: day for id_, day in sorted(days.items(), key=lambda item: item[1]) if day >= since}
+
+
+def _mask_iban(iban: str) -> str:
+    """Keep only the last four characters: the report must not show a full account number."""
+    return f"IBAN … {iban[-4:]}"
+
+
+def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> Iterator[Fact]:
+    for id_ in voters:
+        party = head = parties[id_]
+        visited = {id_}
+        while head.parent_id is not None and head.parent_id not in visited:
+            head = parties[head.parent_id]
+            visited.add(head.id)
+        sponsor, domain = str(party.extra.get("sponsor") or ""), get_private_domain(party.email)
+        street = " ".join(filter(None, (party.street, party.postcode, party.city)))
+        yield from (
+            (
+                id_,
+                MemberRelationKind.COMPANY,
+                party.siret[:9],
+                f"SIREN {locale_formatting.format_siren(party.siret[:9])}",
+            ),
+            (id_, MemberRelationKind.COMPANY, party.ridet[:7], f"RID {party.ridet[:7]}"),
+            (id_, MemberRelationKind.PARENT, head.id, head.name),
+            (id_, MemberRelationKind.DOMAIN, domain, domain),
+            (id_, MemberRelationKind.PAYER, party.iban, _mask_iban(party.iban)),
+            (id_, MemberRelationKind.ADDRESS, party.street and (split_words(party.street), party.postcode), street),
+            (id_, MemberRelationKind.SPONSOR, name_key(sponsor), sponsor),
+        )
+        if party.kind is PartyKind.PERSON:
+            yield id_, MemberRelationKind.REPRESENTATIVE, id_, party.name
+
+
+def _iter_representative_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:
+    """Yield facts for representatives only: an outside accountant is a contact of unrelated members."""
+    query = (
+        select(Contact.organisation_id, Contact.person_id, Contact.email)
+        .join(ContactRole)
+        .where(
+            ContactRole.role == ContactRoleKind.REPRESENTATIVE,
+            *(or_(kind.since.is_(None), kind.since <= on) for kind in (Contact, ContactRole)),
+            *(or_(kind.until.is_(None), kind.until >= on) for kind in (Contact, ContactRole)),
+        )
+    )
+    for firm_id, person_id, email in session.execute(query):
+        domain = get_private_domain(email or parties[person_id].email)
+        yield firm_id, MemberRelationKind.REPRESENTATIVE, person_id, parties[person_id].name
+        yield firm_id, MemberRelationKind.DOMAIN, domain, domain
+
+
+def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:
+    """Yield the payer and bank account of the dues paid in the last two years.
+
+    A ticket site's account is ignored because it pays for everybody.
+    """
+    query = (
+        select(Due.party_id, Payment.party_id, Payment.payer, BankLine.iban, BankAccount.is_online)
+        .select_from(Allocation)
+        .join(Due, Due.id == Allocation.due_id)
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .outerjoin(BankMatch, BankMatch.payment_id == Payment.id)
+        .outerjoin(BankLine, BankLine.id == BankMatch.line_id)
+        .outerjoin(BankAccount, BankAccount.id == BankLine.account_id)
+        .where(Allocation.ends_on.is_(None), Payment.paid_on > on - timedelta(days=730))
+    )
+    for debtor_id, payer_id, payer, iban, is_online in session.execute(query):
+        if payer_id is None:
+            yield debtor_id, MemberRelationKind.PAYER, name_key(payer), payer
+        elif payer_id != debtor_id:
+            yield from (
+                (party_id, MemberRelationKind.PAYER, payer_id, parties[payer_id].name)
+                for party_id in (debtor_id, payer_id)
+            )
+        if iban and not is_online:
+            yield debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban)
+
+
+def write_findings(
+    target: Target, head: Letterhead, title: str, *, caution: str, basis: str, chapters: Sequence[Any]
+) -> int:
+    """Write a report of findings as a PDF and return its page count.
+
+    Args:
+        caution: Warning printed under the title and in each footer.
+        chapters: Objects with ``title``, ``rule`` and ``points``. A point has ``text``, ``facts`` and
+            ``is_over_limit``, which makes it bold.
+    """
+    blocks = [Block(tuple(build_heading_strips(title, (caution, basis), wide=TEXT_WIDTH)))]
+    for chapter in chapters:
+        heading = paragraph(chapter.title, size=11.0, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)
+        rule = paragraph(chapter.rule, size=8.5, pitch=4.2, fill=INK_SOFT, keeps_with_next=True)
+        strips = [gap(3.0), *heading, *rule]
+        for point in chapter.points:
+            face = Face.SEMIBOLD if point.is_over_limit else Face.REGULAR
+            strips += [gap(1.6), *paragraph(point.text, size=9.5, face=face, keeps_with_next=bool(point.facts))]
+            for fact in point.facts:
+                strips += paragraph(fact, x=MARGIN + 5, wide=TEXT_WIDTH - 5, size=8.5, pitch=4.0, fill=INK_SOFT)
+        blocks.append(Block(tuple(strips)))
+    with create_pdf(target, title=title, author=head.name) as pdf:
+        return write_block_pages(pdf, head, title, blocks, mark=caution)
 
 
 class AssemblyRequiredError(UserError):
@@ -39,7 +297,7 @@ class RelatedMembersService(BaseService):
                 raise AssemblyRequiredError(
                     N_("Ties between voters are looked at before a general assembly: choose one.")
                 )
-            return queries.load_related_voters(unit.session, meeting, self._store.clock.now(), self._today(unit))
+            return load_related_voters(unit.session, meeting, self._store.clock.now(), self._today(unit))
 
     def print_findings(self, target: Target, meeting_id: int) -> int:
         """Write the report for the executive committee as PDF and return its page count; no copy is kept."""
@@ -60,7 +318,7 @@ class RelatedMembersService(BaseService):
     def set_limits(self, command: SetRelatedMembersLimits) -> None:
         """Set the thresholds from which the report highlights a finding."""
         with self._store.write(N_("Limits of the ties between voters changed")) as unit:
-            check_value_unchanged(command.over, queries.load_report_limits(unit.session))
+            check_value_unchanged(command.over, load_report_limits(unit.session))
             row = (
                 unit.session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
                 or RelatedMembersSettings()

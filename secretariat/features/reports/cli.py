@@ -84,8 +84,8 @@ def _apply_version_option(context: CommandContext, arguments: Any, year: int) ->
 
 
 def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
+    from secretariat.features.reports.indicators import get_all_indicators
     from secretariat.features.reports.rules import ReportCard
-    from secretariat.features.reports.rules.indicators import get_all_indicators
     from secretariat.features.reports.text import convert_figure_value, format_figure_label
     from secretariat.features.reports.workbook_export import get_unit_symbol
 
@@ -166,7 +166,7 @@ def _echo_figures(detail: ReportDetail) -> None:
 
 
 def _echo_figure_lines(detail: ReportDetail, key: str, *, as_json: bool) -> None:
-    from secretariat.features.reports.rules.indicators import get_indicator
+    from secretariat.features.reports.indicators import get_indicator
     from secretariat.features.reports.text import convert_figure_value, format_line_contribution
 
     report: AnnualReport = detail.today

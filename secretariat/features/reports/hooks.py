@@ -52,7 +52,7 @@ def _before_commit(unit: WriteUnit) -> None:
 
 @CALL_ENCLOSURES.implement(FEATURE)
 def _build_call_enclosures(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int]) -> Iterable[Enclosure]:
-    from secretariat.features.reports.service.member_year_summary import build_dues_call_enclosures
+    from secretariat.features.reports.year_summary import build_dues_call_enclosures
 
     return build_dues_call_enclosures(store, unit, year, party_ids)
 

@@ -21,6 +21,7 @@ from secretariat.features.meetings.live_meeting.service.proxies import InvalidPr
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.related_members.service import RelatedMembersService
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.revisions import create_at_revision
@@ -125,7 +126,7 @@ def test_a_holder_who_arrives_late_brings_a_late_payer_but_no_extra_vote(
     app: Application, clock: FixedClock, sample: MeetingSample
 ) -> None:
     give_proxy(app, sample)
-    assert app.related_members.findings(sample.meeting_id).votes == 4
+    assert app.service(RelatedMembersService).findings(sample.meeting_id).votes == 4
     open_with(app, clock, sample, "Tramontane", "Perdue")
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
     clock.instant += timedelta(minutes=5)

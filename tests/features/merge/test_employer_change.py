@@ -13,7 +13,7 @@ from secretariat.features.members.queries.preferred_email_address import MemberE
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
 from secretariat.features.merge.rules import ContactChangeError
-from secretariat.features.privacy.service import answer_access_request as access_requests
+from secretariat.features.privacy.access_request import build_subject_recipient, load_selected_subjects
 from tests.helpers.services.employer_change import JUNE_10, NEW_MAIL, OLD_MAIL, mandates, marc, move, tasks
 from tests.helpers.services.meetings_sample import COMPANIES, convoke, mark_convocations_sent
 from tests.helpers.tables import assert_undoable
@@ -130,8 +130,8 @@ def test_his_personal_data_never_go_to_the_firm_that_he_left(app: Application, e
     he = marc(app)
     move(app, he, since=app.today, email=email)
     with app.store.read() as unit:
-        (person,) = access_requests.load_selected_subjects(unit.session, [he.person], app.today)
-        assert access_requests.build_subject_recipient(unit.session, person).email == email
+        (person,) = load_selected_subjects(unit.session, [he.person], app.today)
+        assert build_subject_recipient(unit.session, person).email == email
 
 
 def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_of_the_record(app: Application) -> None:

@@ -18,7 +18,7 @@ from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import OnMerge, Party
-from secretariat.features.merge.queries.fk_policy import get_merge_policies
+from secretariat.features.merge.policies import get_merge_policies
 from secretariat.features.merge.rules import is_same_person
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.undo_used import make

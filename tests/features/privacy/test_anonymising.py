@@ -26,8 +26,8 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
 from secretariat.features.privacy.commands import SaveDataRequest
+from secretariat.features.privacy.erasure import ErasureBlockedError
 from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
-from secretariat.features.privacy.service.anonymization import ErasureBlockedError
 from secretariat.features.tasks.commands import AddNote
 from secretariat.features.tasks.models import PartyFile
 from tests.helpers.services import dues_sample

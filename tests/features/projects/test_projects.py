@@ -28,9 +28,9 @@ from secretariat.features.projects.commands import (
     WriteOpinion,
 )
 from secretariat.features.projects.queries import load_aids_between
+from secretariat.features.projects.resolutions import ProjectStageError
 from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStage, ProjectStopReason
-from secretariat.features.projects.service.applications_and_follow_ups import ProjectLeadNotMemberError
-from secretariat.features.projects.service.loading_and_resolution_sync import ProjectStageError
+from secretariat.features.projects.service import ProjectLeadNotMemberError, ProjectsService
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample
@@ -59,7 +59,7 @@ def committee(app: Application, clock: FixedClock) -> CommitteeSample:
 def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
     app: Application, committee: CommitteeSample
 ) -> None:
-    service, people = app.projects, committee.people
+    service, people = app.service(ProjectsService), committee.people
     command = committee.build_command(partners=("cierzo", "Joran", "Un laboratoire", "un laboratoire"))
     project = assert_undoable(app, lambda: service.save_project(command))
     row = service.project(project)
@@ -95,30 +95,32 @@ def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
 def test_nobody_reads_a_project_that_his_firm_is_in(app: Application, committee: CommitteeSample) -> None:
     project, people = committee.add_reviewed_project(partners=("Cierzo",)), committee.people
     with pytest.raises(ValidationError) as refused:
-        app.projects.name_rapporteurs(
+        app.service(ProjectsService).name_rapporteurs(
             NameRapporteurs(project_id=project, first_id=people["Joran"], second_id=people["Cierzo"])
         )
     assert set(refused.value.errors) == {"first_id", "second_id"}
     with pytest.raises(ValidationError, match="Alix Renard est rapporteur"):
-        app.projects.save_project(committee.build_command(partners=("Alizé",), project_id=project))
-    assert app.projects.project(project).partners == ("Cierzo",)
+        app.service(ProjectsService).save_project(committee.build_command(partners=("Alizé",), project_id=project))
+    assert app.service(ProjectsService).project(project).partners == ("Cierzo",)
     for outsider in ("Belle Rive", "Belle-Rive"):
-        app.projects.save_project(committee.build_command(partners=("Du-Na", outsider), project_id=project))
-        assert set(app.projects.project(project).partners) == {"Duna", outsider}
+        app.service(ProjectsService).save_project(
+            committee.build_command(partners=("Du-Na", outsider), project_id=project)
+        )
+        assert set(app.service(ProjectsService).project(project).partners) == {"Duna", outsider}
 
 
 def test_other_rules_hold_for_the_projects_without_marks(app: Application, committee: CommitteeSample) -> None:
     marked = committee.add_reviewed_project()
     candidate = add_company(app, "Zéphyr", ("Madame", "Zoé", "Roy"), state=State.CANDIDATE)
-    project = app.projects.save_project(committee.build_command("Ibis", carrier_id=candidate))
+    project = app.service(ProjectsService).save_project(committee.build_command("Ibis", carrier_id=candidate))
     with pytest.raises(ProjectLeadNotMemberError):
-        app.projects.admit(project)
-    assert_undoable(app, lambda: app.projects.save_rules(RULES))
-    app.projects.admit(project)
-    row = app.projects.project(project)
+        app.service(ProjectsService).admit(project)
+    assert_undoable(app, lambda: app.service(ProjectsService).save_rules(RULES))
+    app.service(ProjectsService).admit(project)
+    row = app.service(ProjectsService).project(project)
     assert (row.grid.criteria, row.grid.floors) == ((("Idée", 3), ("Équipe", 1)), (400, 325, 100))
     assert row.days.committee_on == date(2027, 6, 1)
-    assert app.projects.project(marked).proposal is Opinion.LABELLED
+    assert app.service(ProjectsService).project(marked).proposal is Opinion.LABELLED
 
 
 def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
@@ -132,12 +134,14 @@ def test_a_notification_does_not_leave_once_its_label_is_withdrawn(
     committee.vote(one)
     committee.vote(other)
     assert committee.meeting is not None
-    app.projects.issue_attestations(committee.meeting)
-    letters = app.projects.build_notifications(committee.meeting)
+    app.service(ProjectsService).issue_attestations(committee.meeting)
+    letters = app.service(ProjectsService).build_notifications(committee.meeting)
     mailing = queue_mailing(
         app, letters, {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}, enclosures=()
     )
-    app.projects.stop(StopProject(project_id=one, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation"))
+    app.service(ProjectsService).stop(
+        StopProject(project_id=one, stop=ProjectStopReason.WITHDRAWN, reason="Porteur en liquidation")
+    )
     with app.store.read() as unit:
         written = unit.get(Mailing, mailing)
         stale_reasons = [
@@ -151,37 +155,37 @@ def test_an_aid_is_no_more_than_the_project_costs(app: Application, committee: C
     committee.add_labelled_project(budget=Decimal(120_000))
     news = replace(NEWS, noted_on=app.today, aid=Decimal(540_000), aid_on=app.today)
     with pytest.raises(ValidationError, match="dépasse le coût"):
-        app.projects.save_follow_up(news)
-    app.projects.save_follow_up(replace(news, aid=Decimal(120_000)))
+        app.service(ProjectsService).save_follow_up(news)
+    app.service(ProjectsService).save_follow_up(replace(news, aid=Decimal(120_000)))
 
 
 def test_news_are_asked_each_year_until_the_project_is_over(app: Application, committee: CommitteeSample) -> None:
     project = committee.add_labelled_project()
-    assert app.projects.project(project).follow_up_on == date(2028, 6, 4)
-    assert app.projects.build_news_requests().addressees == ()
+    assert app.service(ProjectsService).project(project).follow_up_on == date(2028, 6, 4)
+    assert app.service(ProjectsService).build_news_requests().addressees == ()
     committee.clock.instant += timedelta(days=363)
-    letters = app.projects.build_news_requests()
+    letters = app.service(ProjectsService).build_news_requests()
     assert "Hydra" in proofread_letter(letters, letters.addressees[0])[0]
     committee.send(letters)
-    assert app.projects.build_news_requests().addressees[0].exclusion_reason is not None
+    assert app.service(ProjectsService).build_news_requests().addressees[0].exclusion_reason is not None
     with pytest.raises(ValidationError, match="entre l’avis"):
-        app.projects.save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
+        app.service(ProjectsService).save_follow_up(replace(NEWS, noted_on=date(2027, 6, 3)))
     news = replace(NEWS, aid=Decimal(90_000), aid_on=date(2027, 11, 3))
-    assert_undoable(app, lambda: app.projects.save_follow_up(news))
-    row = app.projects.project(project)
+    assert_undoable(app, lambda: app.service(ProjectsService).save_follow_up(news))
+    row = app.service(ProjectsService).project(project)
     assert (row.follow_up_on, row.has_news_request) == (date(2029, 6, 1), False)
-    last = app.projects.save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
-    assert app.projects.project(project).stage is ProjectStage.CLOSED
+    last = app.service(ProjectsService).save_follow_up(replace(news, advance=ProjectProgress.FINISHED))
+    assert app.service(ProjectsService).project(project).stage is ProjectStage.CLOSED
     with app.store.read() as unit:
         years = [load_aids_between(unit.session, date(year, 1, 1), date(year, 12, 31)) for year in (2027, 2028)]
     assert [[row.aid for row in rows] for rows in years] == [[90_000], []]
-    assert_undoable(app, lambda: app.projects.remove_follow_up(last))
+    assert_undoable(app, lambda: app.service(ProjectsService).remove_follow_up(last))
 
 
 def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
     app: Application, committee: CommitteeSample
 ) -> None:
-    project, service = committee.add_labelled_project(), app.projects
+    project, service = committee.add_labelled_project(), app.service(ProjectsService)
     with pytest.raises(ValidationError, match="LAB-2027-001") as refused:
         service.save_project(
             committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)
@@ -207,11 +211,11 @@ def test_a_project_that_was_ended_takes_no_step(app: Application, committee: Com
     project = committee.schedule(committee.add_reviewed_project())
     ending = StopProject(project_id=project, stop=ProjectStopReason.GIVEN_UP, reason="Partenaire parti")
     with pytest.raises(ProjectStageError, match="pas labellisé"):
-        app.projects.save_follow_up(NEWS)
+        app.service(ProjectsService).save_follow_up(NEWS)
     with pytest.raises(ProjectStageError, match="retirez-le"):
-        app.projects.stop(ending)
-    app.projects.unschedule(project)
-    app.projects.stop(ending)
+        app.service(ProjectsService).stop(ending)
+    app.service(ProjectsService).unschedule(project)
+    app.service(ProjectsService).stop(ending)
     with pytest.raises(ProjectStageError, match="reprenez-le"):
         committee.schedule(project)
 

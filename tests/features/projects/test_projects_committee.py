@@ -25,8 +25,9 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import N
 from secretariat.features.members.rules import Channel
 from secretariat.features.projects.commands import ScheduleProjectReview
 from secretariat.features.projects.queries import load_opinions_between
+from secretariat.features.projects.resolutions import ProjectStageError
 from secretariat.features.projects.rules import Opinion, ProjectStage
-from secretariat.features.projects.service.loading_and_resolution_sync import ProjectStageError
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.text import format_project_state, parse_opinion_resolution
 from secretariat.hookspecs.search import SearchGroup
 from tests.helpers.meetings import generate_minutes
@@ -61,10 +62,10 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
         committee.vote(project, yes)
     meeting = committee.current_opinion(ids[0]).meeting_id
     app.live_meeting.close_meeting(meeting)
-    assert {project.stage for project in app.projects.projects()} == {ProjectStage.TO_NOTIFY}
-    assert app.projects.issue_attestations(meeting) == ("LAB-2027-001", "LAB-2027-002", "LAB-2027-003")
+    assert {project.stage for project in app.service(ProjectsService).projects()} == {ProjectStage.TO_NOTIFY}
+    assert app.service(ProjectsService).issue_attestations(meeting) == ("LAB-2027-001", "LAB-2027-002", "LAB-2027-003")
 
-    letters = app.projects.build_notifications(meeting)
+    letters = app.service(ProjectsService).build_notifications(meeting)
     texts = {addressee.detail: plain(proofread_letter(letters, addressee)[1]) for addressee in letters.addressees}
     assert "Son avis : labellisé." in texts["Hydra"]
     assert all(phrase in texts["Ibis"] for phrase in ("avec réserves.", "Réserves : Le calendrier.", "LAB-2027-002"))
@@ -92,7 +93,7 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
         "6 présents ou représentés sur 8, pour 4 requis",
     ):
         assert phrase in minutes
-    assert [app.projects.project(project_id).stage for project_id in ids] == [
+    assert [app.service(ProjectsService).project(project_id).stage for project_id in ids] == [
         *[ProjectStage.FOLLOWED] * 3,
         ProjectStage.READY,
         ProjectStage.CLOSED,
@@ -132,7 +133,7 @@ def test_the_resolution_follows_the_file_until_reasons_are_written(
     assert_undoable(app, lambda: committee.schedule(project))
     assert "labellise avec réserves" in committee.current_opinion(project).voted_text
     assert_undoable(app, lambda: committee.write_opinion(project, Opinion.ADJOURNED))
-    app.projects.save_project(committee.build_command("Hydre", partners=("Eurus",), project_id=project))
+    app.service(ProjectsService).save_project(committee.build_command("Hydre", partners=("Eurus",), project_id=project))
     current = committee.current_opinion(project)
     assert "ajourne le projet « Hydre »" in plain(current.voted_text)
     assert current.recused == (("Édith Marchand", "lien avec Eurus, partenaire du projet"),)
@@ -147,14 +148,14 @@ def test_after_a_rejection_another_opinion_keeps_the_recusals(app: Application, 
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     committee.vote(project, 2, 4)
     assert "avant de lever la séance" in notices[-1]
-    assert app.projects.project(project).stage is ProjectStage.SCHEDULED
+    assert app.service(ProjectsService).project(project).stage is ProjectStage.SCHEDULED
     with pytest.raises(ProjectStageError, match="autre avis"):
-        app.projects.unschedule(project)
+        app.service(ProjectsService).unschedule(project)
     committee.write_opinion(project, Opinion.REFUSED)
     assert [voter.name for voter in committee.vote(project, 6).recused] == ["Fabrice Nollet"]
-    assert [opinion.is_given for opinion in app.projects.project(project).opinions] == [False, True]
+    assert [opinion.is_given for opinion in app.service(ProjectsService).project(project).opinions] == [False, True]
     with pytest.raises(ProjectStageError, match="Aucun projet"):
-        app.projects.issue_attestations(committee.current_opinion(project).meeting_id)
+        app.service(ProjectsService).issue_attestations(committee.current_opinion(project).meeting_id)
 
 
 def test_a_text_amended_in_the_sitting_gives_no_label_unasked(app: Application, committee: CommitteeSample) -> None:
@@ -170,10 +171,11 @@ def test_a_text_amended_in_the_sitting_gives_no_label_unasked(app: Application, 
         )
     )
     committee.vote(project)
-    assert app.projects.project(project).label is None
-    assert [addressee.may_be_included for addressee in app.projects.build_notifications(put.meeting_id).addressees] == [
-        False
-    ]
+    assert app.service(ProjectsService).project(project).label is None
+    assert [
+        addressee.may_be_included
+        for addressee in app.service(ProjectsService).build_notifications(put.meeting_id).addressees
+    ] == [False]
     committee.write_opinion(project, Opinion.ADJOURNED)
     assert (committee.current_opinion(project).is_complete, committee.current_opinion(project).voted_text) == (
         True,
@@ -191,17 +193,19 @@ def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, 
     committee.vote(project)
     meeting = committee.current_opinion(project).meeting_id
     with pytest.raises(ProjectStageError):
-        app.projects.issue_attestations(meeting)
+        app.service(ProjectsService).issue_attestations(meeting)
     with pytest.raises(ValidationError, match="seul un autre vote"):
         committee.write_opinion(project, Opinion.REFUSED)
     committee.write_opinion(project)
-    assert [addressee.may_be_included for addressee in app.projects.build_notifications(meeting).addressees] == [False]
+    assert [
+        addressee.may_be_included for addressee in app.service(ProjectsService).build_notifications(meeting).addressees
+    ] == [False]
     with pytest.raises(ProjectStageError, match="pas d’attestation"):
-        app.projects.print_attestation(project, io.BytesIO())
-    assert app.projects.issue_attestations(meeting) == ("LAB-2027-001",)
+        app.service(ProjectsService).print_attestation(project, io.BytesIO())
+    assert app.service(ProjectsService).issue_attestations(meeting) == ("LAB-2027-001",)
     app.undo()
-    assert app.projects.issue_attestations(meeting) == ("LAB-2027-002",)
-    committee.send(app.projects.build_notifications(meeting))
+    assert app.service(ProjectsService).issue_attestations(meeting) == ("LAB-2027-002",)
+    committee.send(app.service(ProjectsService).build_notifications(meeting))
     with pytest.raises(ProjectStageError, match="notifié"):
         committee.write_opinion(project)
     with pytest.raises(ProjectStageError, match="a rendu son avis"):
@@ -217,13 +221,13 @@ def test_a_carrier_of_two_projects_hears_of_each_and_on_paper_too(app: Applicati
     for project in ids:
         committee.vote(project)
     meeting = committee.current_opinion(ids[0]).meeting_id
-    app.projects.issue_attestations(meeting)
-    committee.send(app.projects.build_notifications(meeting, ids[1]))
-    assert [app.projects.project(project_id).stage for project_id in ids] == [
+    app.service(ProjectsService).issue_attestations(meeting)
+    committee.send(app.service(ProjectsService).build_notifications(meeting, ids[1]))
+    assert [app.service(ProjectsService).project(project_id).stage for project_id in ids] == [
         ProjectStage.TO_NOTIFY,
         ProjectStage.FOLLOWED,
     ]
-    letters, pages = app.projects.build_notifications(meeting), io.BytesIO()
+    letters, pages = app.service(ProjectsService).build_notifications(meeting), io.BytesIO()
     (reader,) = letters.addressees
     assert (reader.detail, reader.exclusion_reason) == ("Hydra", None)
     letters.write_pages(
@@ -239,17 +243,19 @@ def test_a_project_leaves_an_agenda_from_either_side(app: Application, committee
     meeting = committee.current_opinion(first).meeting_id
     with pytest.raises(ProjectStageError, match="retirez-le d’abord"):
         committee.schedule(first)
-    assert_undoable(app, lambda: app.projects.unschedule(first))
+    assert_undoable(app, lambda: app.service(ProjectsService).unschedule(first))
     with pytest.raises(ProjectStageError, match="aucun ordre du jour"):
         committee.write_opinion(first)
     assert_undoable(app, lambda: app.meetings.remove_agenda_item(app.meetings.detail(meeting).agenda[0].id))
-    assert [app.projects.project(project_id).stage for project_id in (first, second)] == [ProjectStage.READY] * 2
+    assert [app.service(ProjectsService).project(project_id).stage for project_id in (first, second)] == [
+        ProjectStage.READY
+    ] * 2
     committee.schedule(second)
     committee.open()
     committee.vote(third)
-    app.projects.unschedule(second)
+    app.service(ProjectsService).unschedule(second)
     assert app.voting.resolutions(meeting)[-1].state is ResolutionState.WITHDRAWN
-    assert app.projects.project(second).stage is ProjectStage.READY
+    assert app.service(ProjectsService).project(second).stage is ProjectStage.READY
 
 
 def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
@@ -263,7 +269,7 @@ def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
         committee.clock.instant + timedelta(days=4),
     )
     app.meetings.end_meeting(first, MeetingState.QUORUM_FAILED)
-    assert app.projects.project(project).stage is ProjectStage.READY
+    assert app.service(ProjectsService).project(project).stage is ProjectStage.READY
     committee.meeting = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 6, 25)))
     committee.schedule(project)
     (vote,) = app.voting.resolutions(committee.meeting)
@@ -276,21 +282,21 @@ def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
 def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, committee: CommitteeSample) -> None:
     project = committee.add_reviewed_project()
     with pytest.raises(ValidationError, match="clos le 15"):
-        app.projects.schedule(
+        app.service(ProjectsService).schedule(
             ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
         )
     with pytest.raises(ValidationError):
         ScheduleProjectReview(project_id=project)
     board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
     with pytest.raises(ProjectStageError, match="commission ou un comité"):
-        app.projects.schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
-    meeting = app.projects.schedule(
+        app.service(ProjectsService).schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
+    meeting = app.service(ProjectsService).schedule(
         ScheduleProjectReview(project_id=project, held_on=date(2027, 6, 2), starts=time(10))
     )
-    assert app.meetings.detail(meeting).body_id == app.projects.last_committee() == committee.body
-    assert app.projects.project(project).days.review_on == date(2027, 5, 26)
+    assert app.meetings.detail(meeting).body_id == app.service(ProjectsService).last_committee() == committee.body
+    assert app.service(ProjectsService).project(project).days.review_on == date(2027, 5, 26)
     pages = io.BytesIO()
-    app.projects.print_undertaking(meeting, pages)
+    app.service(ProjectsService).print_undertaking(meeting, pages)
     assert all(phrase in extract_pdf_text(pages.getvalue()) for phrase in ("Hydra", "Inès Carlier"))
 
 
@@ -335,12 +341,12 @@ def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, commi
     project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()), Opinion.REFUSED)
     committee.open()
     committee.vote(project)
-    letters = app.projects.build_notifications(committee.current_opinion(project).meeting_id)
+    letters = app.service(ProjectsService).build_notifications(committee.current_opinion(project).meeting_id)
     mailing = queue_mailing(app, letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
-    row = app.projects.project(project)
+    row = app.service(ProjectsService).project(project)
     assert (row.stage, format_project_state(row)) == (ProjectStage.TO_NOTIFY, "Avis en partance")
     app.outbox.mark_sent(mailing)
-    assert app.projects.project(project).stage is ProjectStage.CLOSED
+    assert app.service(ProjectsService).project(project).stage is ProjectStage.CLOSED
 
 
 def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(
@@ -365,14 +371,14 @@ def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committe
     committee.open()
     committee.vote(project)
     with pytest.raises(ValidationError, match="a voté") as refused:
-        app.projects.save_project(
+        app.service(ProjectsService).save_project(
             committee.build_command("Ibis", "Duna", call_title="France 2030", partners=("Eurus",), project_id=project)
         )
     assert set(refused.value.errors) == {"title", "carrier_id", "call_title", "partners"}
     with pytest.raises(ValidationError, match="a voté") as refused:
         committee.write_opinion(project, Opinion.RESERVES, "Le calendrier.")
     assert set(refused.value.errors) == {"advice"}
-    assert app.projects.save_project(
+    assert app.service(ProjectsService).save_project(
         committee.build_command(closes_on=date(2027, 7, 1), summary="Eau", project_id=project)
     )
 
@@ -380,13 +386,13 @@ def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committe
 def test_an_adjourned_project_ends_when_it_is_presented_again(app: Application, committee: CommitteeSample) -> None:
     project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()), Opinion.ADJOURNED)
     again = committee.build_command(call_title="France 2030", follows_id=project)
-    app.projects.save_project(again)
-    assert app.projects.project(project).stop is None
+    app.service(ProjectsService).save_project(again)
+    assert app.service(ProjectsService).project(project).stop is None
     committee.open()
     committee.vote(project)
-    committee.send(app.projects.build_notifications(committee.current_opinion(project).meeting_id))
-    assert_undoable(app, lambda: app.projects.save_project(again))
-    old = app.projects.project(project)
+    committee.send(app.service(ProjectsService).build_notifications(committee.current_opinion(project).meeting_id))
+    assert_undoable(app, lambda: app.service(ProjectsService).save_project(again))
+    old = app.service(ProjectsService).project(project)
     assert (old.stage, format_project_state(old)) == (ProjectStage.CLOSED, "Présenté à nouveau")
 
 
@@ -408,4 +414,4 @@ def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(
         )
     )
     assert ["une autre séance" in notice for notice in notices if "sans avis" in notice] == [True]
-    assert app.projects.project(project).stage is ProjectStage.READY
+    assert app.service(ProjectsService).project(project).stage is ProjectStage.READY

@@ -15,10 +15,12 @@ from secretariat.features.projects.rules import (
     Opinion,
     ProjectDeadlines,
     ProjectLeadTimes,
+    ScoringGrid,
     compute_project_deadlines,
+    find_disputed_criteria,
     format_label_number,
+    truncate_score,
 )
-from secretariat.features.projects.rules.scoring_grid import ScoringGrid, find_disputed_criteria, truncate_score
 from secretariat.features.projects.text import format_score
 
 USUAL = ScoringGrid.from_json(None)

@@ -35,7 +35,7 @@ from secretariat.features.related_members.rules import (
     SharedMemberFact,
     group_related_members,
 )
-from secretariat.features.related_members.service import AssemblyRequiredError
+from secretariat.features.related_members.service import AssemblyRequiredError, RelatedMembersService
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.tables import assert_undoable
@@ -84,7 +84,7 @@ def sit(app: Application, clock: FixedClock, meeting: int, present: list[int]) -
 
 def report_text(app: Application, meeting: int) -> str:
     buffer = io.BytesIO()
-    app.related_members.print_findings(buffer, meeting)
+    app.service(RelatedMembersService).print_findings(buffer, meeting)
     (text,) = texts(buffer.getvalue())
     return flat(text)
 
@@ -96,7 +96,10 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
     late = [{"joined_on": date(2027, 3, 18)}, *[{"joined_on": date(2027, 3, 19)}] * 14]
     ids, meeting = network(app, facts + late)
     give(app, meeting, ids[100:108], [*ids[:5], *ids[:2], ids[5]])
-    assert [(group.proxies, group.votes) for group in app.related_members.findings(meeting).groups] == [(7, 12), (1, 4)]
+    assert [(group.proxies, group.votes) for group in app.service(RelatedMembersService).findings(meeting).groups] == [
+        (7, 12),
+        (1, 4),
+    ]
     sit(app, clock, meeting, ids[:88])
     text = report_text(app, meeting)
     for phrase in (
@@ -108,7 +111,7 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
         "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
     ):
         assert phrase in text
-    findings = app.related_members.findings(meeting)
+    findings = app.service(RelatedMembersService).findings(meeting)
     assert (findings.groups[0].is_over_limit, findings.is_surge, findings.smaller_groups) == (True, True, 1)
     assert not any(word in text for word in ("Groupe B", "b.example", "soupçon", "suspect"))
 
@@ -132,7 +135,7 @@ def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(
     )
     with app.store.write("Group") as unit:
         unit.get(Party, ids[4]).parent_id, unit.get(Party, ids[5]).parent_id = ids[3], ids[4]
-    findings = app.related_members.findings(meeting)
+    findings = app.service(RelatedMembersService).findings(meeting)
     assert [(set(row.group.party_ids), [link.kind for link in row.group.links]) for row in findings.groups] == [
         (set(ids[:3]), [MemberRelationKind.COMPANY, MemberRelationKind.PAYER]),
         (set(ids[3:6]), [MemberRelationKind.PARENT]),
@@ -153,7 +156,7 @@ def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
         contacts[tramontane].person_id = contacts[abeille].person_id
         payment = unit.session.query(Payment).filter_by(party_id=perdue, amount=Decimal(300)).one()
         payment.party_id = abeille
-    (row,) = app.related_members.findings(sample.meeting_id).groups
+    (row,) = app.service(RelatedMembersService).findings(sample.meeting_id).groups
     assert [(link.kind, link.display_text, link.party_ids) for link in row.group.links] == [
         (MemberRelationKind.REPRESENTATIVE, "Claire Aubert", {abeille, tramontane}),
         (MemberRelationKind.PAYER, "Abeille Data", {abeille, perdue}),
@@ -170,10 +173,12 @@ def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(ap
         "1 d’entre eux ne compte pas",
     ):
         assert phrase in text
-    assert app.related_members.findings(meeting).groups == ()
+    assert app.service(RelatedMembersService).findings(meeting).groups == ()
     assert_undoable(
         app,
-        lambda: app.related_members.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6)))),
+        lambda: app.service(RelatedMembersService).set_limits(
+            SetRelatedMembersLimits(**asdict(RelatedMembersLimits(sponsored=6)))
+        ),
     )
     assert "parraine" not in report_text(app, meeting)
 
@@ -183,7 +188,9 @@ def test_a_small_group_is_told_when_the_quorum_rests_on_it(
     app: Application, clock: FixedClock, present: int, is_reported: bool
 ) -> None:
     ids, meeting = network(app, [{"email": "x@a.example"}] * 2 + [{}] * 18, quorum="1/2")
-    app.related_members.set_limits(SetRelatedMembersLimits(**asdict(RelatedMembersLimits(group_percent=50))))
+    app.service(RelatedMembersService).set_limits(
+        SetRelatedMembersLimits(**asdict(RelatedMembersLimits(group_percent=50)))
+    )
     sit(app, clock, meeting, ids[:present])
     assert ("Sans ses voix, le quorum ne serait pas atteint." in report_text(app, meeting)) is is_reported
 
@@ -198,7 +205,7 @@ def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Applica
     assert "Aucun votant ne partage" in report_text(app, meeting)
     assert app.history() == before
     with pytest.raises(AssemblyRequiredError):
-        app.related_members.findings(board)
+        app.service(RelatedMembersService).findings(board)
     with pytest.raises(ValidationError) as refused:
         SetRelatedMembersLimits(group_percent=0, newcomers_percent=101, days=None, sponsored=5, proxies=3)
     assert set(refused.value.errors) == {"group_percent", "newcomers_percent", "days"}

@@ -38,8 +38,8 @@ from secretariat.features.reports.models import ReportVersion
 from secretariat.features.reports.mutations import ReportFrozenError
 from secretariat.features.reports.rows import AnnualReport
 from secretariat.features.reports.rules import ReportCard
-from secretariat.features.reports.service import api
-from secretariat.features.reports.text.suggested_sentences import has_outdated_numbers
+from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines, render_frozen_report
+from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.tasks.models import Note
 from secretariat.features.tasks.rules import NoteKind
 from tests.helpers.backdating import on_day
@@ -300,9 +300,9 @@ def test_what_is_frozen_never_moves_and_tells_what_changed_since(app: Applicatio
     )
     assert app.reports.report(2026, number=1) == frozen.report
     with app.store.read() as unit:
-        assert (api.load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
-        assert api.render_frozen_report(unit.session, 2025) is None
-        assert api.compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
+        assert (load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
+        assert render_frozen_report(unit.session, 2025) is None
+        assert compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
 
 
 def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
@@ -463,7 +463,7 @@ def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: F
     app.reports.freeze(2026)
     clock.instant = now
     with app.store.read() as unit:
-        assert (api.load_frozen_headlines(unit.session, 2026), api.render_frozen_report(unit.session, 2026)) == (
+        assert (load_frozen_headlines(unit.session, 2026), render_frozen_report(unit.session, 2026)) == (
             None,
             None,
         )

@@ -26,8 +26,8 @@ from secretariat.features.events.rules import EventKind, EventState, Registratio
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.rules import Channel
-from secretariat.features.reports.pdf.member_year_summary import compute_figure_box_widths
-from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY, YearSummaryUnavailableError
+from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY, YearSummaryUnavailableError
+from secretariat.features.reports.year_summary_documents import compute_figure_box_widths
 from secretariat.features.volunteering.commands import SaveHours
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.pdf.fonts import Face, measure_text

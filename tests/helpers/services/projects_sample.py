@@ -31,6 +31,7 @@ from secretariat.features.projects.commands import (
 )
 from secretariat.features.projects.rows import OpinionRow
 from secretariat.features.projects.rules import Opinion
+from secretariat.features.projects.service import ProjectsService
 from tests.helpers.services.board_sample import NAMES, PARIS, WOMEN
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.voting_sample import set_rule
@@ -102,7 +103,7 @@ class CommitteeSample:
         self, title: str = "Hydra", carrier: str = "Joran", marks: Any = GOOD_MARKS, **changes: Any
     ) -> int:
         """Add a project marked by two rapporteurs and return its id."""
-        service = self.app.projects
+        service = self.app.service(ProjectsService)
         project = service.save_project(self.build_command(title, carrier, **changes))
         service.admit(project)
         service.name_rapporteurs(
@@ -113,7 +114,7 @@ class CommitteeSample:
         return project
 
     def schedule(self, project: int) -> int:
-        self.meeting = self.app.projects.schedule(
+        self.meeting = self.app.service(ProjectsService).schedule(
             ScheduleProjectReview(
                 project_id=project, meeting_id=self.meeting, body_id=self.body, held_on=HELD_ON, starts=time(10)
             )
@@ -122,7 +123,7 @@ class CommitteeSample:
 
     def write_opinion(self, project: int, opinion: Opinion = Opinion.LABELLED, advice: str = "") -> int:
         command = WriteOpinion(project_id=project, opinion=opinion, reasons=f"Motif {project}.", advice=advice)
-        self.app.projects.write_opinion(command)
+        self.app.service(ProjectsService).write_opinion(command)
         return project
 
     def open(self, count: int = 7) -> None:
@@ -140,7 +141,7 @@ class CommitteeSample:
         )
 
     def current_opinion(self, project: int) -> OpinionRow:
-        opinion = self.app.projects.project(project).current_opinion
+        opinion = self.app.service(ProjectsService).project(project).current_opinion
         assert opinion is not None
         return opinion
 
@@ -170,6 +171,6 @@ class CommitteeSample:
         self.open()
         self.vote(project)
         assert self.meeting is not None
-        self.app.projects.issue_attestations(self.meeting)
-        self.send(self.app.projects.build_notifications(self.meeting))
+        self.app.service(ProjectsService).issue_attestations(self.meeting)
+        self.send(self.app.service(ProjectsService).build_notifications(self.meeting))
         return project

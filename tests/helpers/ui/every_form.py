@@ -102,9 +102,9 @@ from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
-from secretariat.features.privacy.ui.gdpr_request_dialog import open_data_request_dialog
+from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
-from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
+from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.task_and_note_dialogs import (
     open_note_dialog,
     open_objective_dialog,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from secretariat.core.routes import ProjectRoute
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
@@ -15,7 +16,7 @@ from tests.helpers.ui.windows import settle
 
 def show_project(window: MainWindow, title_part: str) -> ProjectsPage:
     """Show the project whose title contains ``title_part`` and return the page."""
-    rows = window.context.opened.projects.projects()
+    rows = window.context.opened.service(ProjectsService).projects()
     window.go_to(ProjectRoute(next(row.id for row in rows if title_part in row.title)))
     settle(window)
     page = window.current_page()

@@ -42,7 +42,8 @@ from secretariat.features.member_directory.ui.status_and_headcount_dialogs impor
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.projects.models import Project
-from secretariat.features.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
+from secretariat.features.projects.queries import load_conflicted_people
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.shell.main_window import MainWindow
@@ -147,7 +148,7 @@ def _open_signatures(window: MainWindow) -> None:
 
 def _open_scheduling(window: MainWindow) -> None:
     page: Any = show_project(window, "Réemploi")
-    page.app.projects.unschedule(page.view.project.id)
+    page.app.service(ProjectsService).unschedule(page.view.project.id)
     settle(window)
     page.run_project_action(ProjectPageAction.SCHEDULE)
 
@@ -159,7 +160,11 @@ def open_rapporteurs(window: MainWindow) -> None:
 def find_unrelated_people(window: MainWindow) -> list[Any]:
     """Return the people with no link to the « Assistant » project."""
     app = window.context.opened
-    row = next(project_row for project_row in app.projects.projects() if project_row.title.startswith("Assistant"))
+    row = next(
+        project_row
+        for project_row in app.service(ProjectsService).projects()
+        if project_row.title.startswith("Assistant")
+    )
     with app.store.read() as unit:
         tied = set(load_conflicted_people(unit.session, unit.get(Project, row.id), app.today))
     tied |= {review.person_id for review in row.reviews}

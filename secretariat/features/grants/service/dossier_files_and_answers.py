@@ -41,7 +41,7 @@ from secretariat.features.grants.rules.dossier_documents_and_questions import (
 from secretariat.features.grants.service.base_service import GrantServiceBase
 from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.members.queries import count_active_members
-from secretariat.features.reports.service.api import render_frozen_report
+from secretariat.features.reports.service import render_frozen_report
 
 if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter

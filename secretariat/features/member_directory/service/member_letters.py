@@ -29,7 +29,7 @@ from secretariat.features.members.queries.preferred_email_address import LETTER_
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.privacy.rows import PersonalDataDossier
-from secretariat.features.reports.service.member_year_summary import build_year_summary_enclosure
+from secretariat.features.reports.year_summary import build_year_summary_enclosure
 
 
 class MemberLettersService(LetterServiceBase):
@@ -84,18 +84,24 @@ class MemberLettersService(LetterServiceBase):
         self, session: Session, ids: Collection[int], members: Mapping[int, MemberAddressee], on: date
     ) -> tuple[dict[int, MemberAddressee], dict[str, Any]]:
         """Return the recipients of a personal data answer, members or not, and its extra letter arguments."""
-        from secretariat.features.privacy.service import answer_access_request as access_requests
+        from secretariat.features.privacy.access_request import (
+            build_subject_recipient,
+            has_attached_files,
+            load_dossier,
+            load_subject_files,
+            load_subjects_by_id,
+        )
 
-        people = access_requests.load_subjects_by_id(session, ids, on)
+        people = load_subjects_by_id(session, ids, on)
 
         @cache
         def load_cached_dossier(key: int) -> PersonalDataDossier:
             with self._store.read() as unit:
-                return access_requests.load_dossier(unit.session, people[key], on)
+                return load_dossier(unit.session, people[key], on)
 
         def load_record_files(key: int) -> tuple[MailAttachment, ...]:
             with self._store.read() as unit:
-                return access_requests.load_subject_files(unit.session, people[key])
+                return load_subject_files(unit.session, people[key])
 
         # Unticked by default: a record's documents may mention other people and must be reviewed first.
         documents = Enclosure(
@@ -104,11 +110,10 @@ class MemberLettersService(LetterServiceBase):
         enclosures = (
             Enclosure(key=DATA_PDF_KEY, label=_("Data that is kept")),
             Enclosure(key=DATA_JSON_KEY, label=_("The same for another program"), is_printed=False),
-            *((documents,) if access_requests.has_attached_files(session, people.values()) else ()),
+            *((documents,) if has_attached_files(session, people.values()) else ()),
         )
         recipients = {
-            key: members.get(key) or access_requests.build_subject_recipient(session, person)
-            for key, person in people.items()
+            key: members.get(key) or build_subject_recipient(session, person) for key, person in people.items()
         }
         strangers = frozenset(key for key, person in people.items() if key not in members or person.tie)
         return recipients, {"enclosures": enclosures, "dossier": load_cached_dossier, "strangers": strangers}

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import WriteToMembersRoute
-from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY
+from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import find_parent_window, show_pdf

@@ -6,7 +6,7 @@ are one person if the e-mail address matches or nothing distinguishes them.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.text_normalization import NamesakeGroups, has_same_words, normalize
 from secretariat.db.change_journal import load_insertion_times
@@ -28,7 +29,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
 from secretariat.features.members.models import Consent, Contact, Membership, Party, PartyMerge
-from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.models import Erasure, RetentionExtension
@@ -390,3 +391,21 @@ def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) 
         is_officer=person.is_officer,
         other_rows=frozenset(person.other_rows),
     )
+
+
+def load_subjects_by_id(session: Session, person_ids: Collection[int], today: date) -> dict[int, DataSubjectRow]:
+    """Map ids to people or organisations, following merges. Raises ``NotFoundError``."""
+    all_subjects, subjects = {subject.id: subject for subject in load_data_subjects(session, today)}, {}
+    for requested_id in person_ids:
+        key = resolve_merged_party_id(session, requested_id) if requested_id > 0 else requested_id
+        if (person := all_subjects.get(key) or load_organisation_subject(session, key)) is None:
+            raise NotFoundError(N_("This person is no longer in the file."))
+        subjects[requested_id] = person
+    return subjects
+
+
+def load_selected_subjects(session: Session, person_ids: Collection[int], today: date) -> list[DataSubjectRow]:
+    """Load the distinct people with these ids. Raises ``UserError`` if no id is given."""
+    if not person_ids:
+        raise UserError(N_("Choose at least one person."))
+    return list({subject.id: subject for subject in load_subjects_by_id(session, person_ids, today).values()}.values())

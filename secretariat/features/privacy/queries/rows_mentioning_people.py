@@ -319,3 +319,13 @@ def _iter_traces(spec: PersonalDataSpec, row: Values) -> Iterator[PersonalDataTr
             yield from iter_name_traces(row[name], *parts) if is_name else iter_value_traces(row[name])
     if spec.kind in (Party, PartyAddress):
         yield from iter_address_traces(row["street"], row["postcode"], row["city"])
+
+
+def find_row_label(session: Session, table: Table, row: Values) -> str:
+    """Return a label for a row: its title, else its parent row's label, else its own name."""
+    for column in (candidate for candidate in table.columns if candidate.foreign_keys and not candidate.nullable):
+        owner = next(iter(column.foreign_keys)).column.table
+        parent = load_rows_by_column(session, owner, [row[column.name]]).get(row[column.name])
+        if parent and not row.get("title") and (label := find_row_label(session, owner, parent)):
+            return label
+    return str(row.get("title") or row.get("name") or row.get("file_name") or "")

@@ -2,32 +2,293 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
+from typing import Any
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame
+from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame, QGridLayout, QLabel, QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money, format_percent
 from secretariat.features.projects import text as projects_text
-from secretariat.features.projects.rows import LabelRulesRow, ProjectRow
-from secretariat.features.projects.ui import detail_cards, workflow_display
+from secretariat.features.projects.rows import FollowUpRow, LabelRulesRow, OpinionRow, ProjectRow, ReviewRow
+from secretariat.features.projects.rules import ProjectLeadTimes, ProjectStage, find_disputed_criteria
+from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.widgets.basic_controls import (
     Pill,
+    ThemedIcon,
     button,
     clear_layout,
     column,
     divider_line,
     fill_layout,
     icon_button,
+    label,
+    row,
     set_layout_spacing,
     show_added_widgets,
+    wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+
+ProjectActionHandler = Callable[..., Any]
+"""Callback taking a ``ProjectPageAction`` and, optionally, the review or follow-up concerned."""
+_RIGHT, _TOP = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, Qt.AlignmentFlag.AlignTop
+
+
+def _build_card(
+    title: str, link: str = "", on: Callable[[], Any] | None = None, icon: str = ""
+) -> tuple[CardPanel, SectionTitle]:
+    card, heading = (
+        CardPanel(margins=(16, 10, 16, 12), spacing=6),
+        SectionTitle(title, link=link, on_link=on, icon=icon, role="sub"),
+    )
+    if heading.link is not None:
+        heading.link.setAccessibleDescription(title)
+    card.add(heading)
+    return card, heading
+
+
+def _build_titled_label(title: str, text: str, role: str = "") -> QLabel:
+    return label(_("{title}: {text}", title=title, text=text), role, wrap=True)
+
+
+def _build_icon_row(icon: str, token: str, title: str, detail: str = "") -> QWidget:
+    texts = column(label(title, "medium", tone="bad" if token == "bad" else "", wrap=True), spacing=0)
+    if detail:
+        texts.addWidget(label(detail, "small", wrap=True))
+    return wrap_layout(row((ThemedIcon(icon, token), _TOP), (texts, 1), spacing=10, margins=(0, 2, 0, 0)))
+
+
+def build_application_card(project: ProjectRow, currency: str, on_action: ProjectActionHandler) -> CardPanel:
+    """Build the card with a project's summary, carrier, partners and budget."""
+    card, _heading = _build_card(_("The project"), _("Edit"), partial(on_action, ProjectPageAction.EDIT), "edit")
+    if project.stop is not None and project.stopped_on is not None:
+        card.add(
+            _build_icon_row(
+                "x", "text2", f"{_(project.stop.label)} · {format_date(project.stopped_on)}", project.stop_reason
+            )
+        )
+    if project.summary:
+        card.add(label(project.summary, wrap=True))
+    partners = _("with {names}", names=format_list(project.partners)) if project.partners else ""
+    card.add(_build_icon_row("building", "text2", project.carrier, partners))
+    if project.budget or project.asked:
+        requested_text = _("{amount} asked", amount=format_money(project.asked, currency)) if project.asked else ""
+        if project.budget is None:
+            card.add(_build_icon_row("euro", "text2", requested_text))
+        else:
+            share = f"{requested_text} · {format_percent(project.asked / project.budget)}" if project.asked else ""
+            card.add(
+                _build_icon_row(
+                    "euro", "text2", _("Budget of {amount}", amount=format_money(project.budget, currency)), share
+                )
+            )
+    return card
+
+
+def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> CardPanel:
+    """Build the card comparing the reviewers' marks; a reviewer's name opens the marks form."""
+    is_open = project.stage in (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+    card, heading = _build_card(
+        _("The grid"), _("Rapporteurs") if is_open else "", partial(on_action, ProjectPageAction.RAPPORTEURS), "people"
+    )
+    if project.proposal is not None:
+        text, tone, sign = workflow_display.get_opinion_pill(project.proposal)
+        heading.insert(Pill(_("Proposes: {opinion}", opinion=text.lower()), tone, sign, small=True))
+    table, grid, disputed_indexes = QGridLayout(), project.grid, find_disputed_criteria(project.mark_sets)
+    set_layout_spacing(table, spacing=3)
+    table.setHorizontalSpacing(16)
+    table.setColumnStretch(0, 1)
+    table.addWidget(label(_("Criterion"), "small"), 0, 0)
+    table.addWidget(label(_("Weight"), "small"), 0, 1, _RIGHT)
+    last = len(grid.criteria) + 2
+    for rank, (name, weight) in enumerate(grid.criteria):
+        flag = (Pill(_("To talk over"), "warn", "act", small=True),) if rank in disputed_indexes else ()
+        table.addLayout(row(ElidedLabel(name), *flag, None), rank + 1, 0)
+        table.addWidget(label(str(weight), "muted"), rank + 1, 1, _RIGHT)
+    table.addWidget(divider_line(), last - 1, 0, 1, 2 + len(project.reviews))
+    table.addWidget(label(_("Note out of 5"), "strong"), last, 0)
+    for column_index, review in enumerate(project.reviews, start=2):
+        table.addWidget(_build_reviewer_header(review, on_action if is_open else None), 0, column_index, _RIGHT)
+        for rank, (name, _weight) in enumerate(grid.criteria):
+            mark = label(str(review.marks[rank]) if review.marks else "—", "medium" if review.marks else "muted")
+            mark.setAccessibleDescription(f"{name}, {review.name}")
+            table.addWidget(mark, rank + 1, column_index, _RIGHT)
+        table.addWidget(
+            label(projects_text.format_score(grid.compute_score(review.marks)) if review.marks else "—", "strong"),
+            last,
+            column_index,
+            _RIGHT,
+        )
+    card.add(table, label(projects_text.format_grid_proposal(project), "small", wrap=True))
+    card.add(
+        *(_build_titled_label(review.name, review.comment, "small") for review in project.reviews if review.comment)
+    )
+    return card
+
+
+def _build_reviewer_header(review: ReviewRow, on_action: ProjectActionHandler | None) -> QWidget:
+    name = review.name if len(review.name) <= 20 else f"{review.name[:19]}…"
+    if on_action is None:
+        return label(name, "small")
+    return button(
+        name,
+        "link",
+        compact=True,
+        on=partial(on_action, ProjectPageAction.MARKS, review),
+        tip=_(ProjectPageAction.MARKS.value),
+    )
+
+
+def build_opinion_card(project: ProjectRow, opinion: OpinionRow, on_action: ProjectActionHandler) -> CardPanel:
+    """Build the card with an opinion's decision, reasons, advice, vote and notification."""
+    is_open = (
+        opinion == project.current_opinion and project.stop is None and not (opinion.is_given and opinion.is_written)
+    )
+    title = _("Opinion of {date}", date=format_date(opinion.given_on))
+    card, heading = _build_card(
+        title, _("Edit") if is_open else "", partial(on_action, ProjectPageAction.OPINION), "edit"
+    )
+    heading.insert(Pill(*workflow_display.get_opinion_vote_pill(opinion), small=True))
+    if opinion.is_amended or (opinion.is_voted and opinion.opinion is None):
+        message = _("The resolution was worded in the meeting: say which opinion it gives.")
+        card.add(_build_icon_row("alert", "warn", message, opinion.voted_text))
+    elif not opinion.is_given and opinion.opinion is not None:
+        card.add(_build_titled_label(_("Put to the vote"), _(opinion.opinion.label).lower()))
+    if opinion.reasons:
+        card.add(_build_titled_label(_("Reasons"), opinion.reasons))
+    elif is_open:
+        card.add(label(_("The reasons are still to be written."), "small", wrap=True))
+    if opinion.advice:
+        card.add(_build_titled_label(projects_text.get_advice_title(opinion.opinion), opinion.advice))
+    facts = (
+        projects_text.format_opinion_vote(opinion),
+        _("Attestation {number}", number=opinion.number) if opinion.number else "",
+        _("notified on {date}", date=format_date(opinion.notified_on)) if opinion.notified_on else "",
+    )
+    if any(facts):
+        card.add(label(" · ".join(filter(None, facts)), "small", wrap=True))
+    return card
+
+
+def build_follow_up_card(
+    project: ProjectRow, currency: str, on_action: ProjectActionHandler, remove: Callable[[FollowUpRow], Any]
+) -> CardPanel:
+    """Build the card with a project's funding and yearly progress reports, newest first."""
+    is_open = project.stop is None
+    card, _heading = _build_card(
+        _("Follow-up"), _("Add") if is_open else "", partial(on_action, ProjectPageAction.NEWS), "plus"
+    )
+    if project.aid is not None and project.aid_on is not None:
+        card.add(
+            _build_icon_row(
+                "euro",
+                "ok",
+                _("Aid of {amount}", amount=format_money(project.aid, currency)),
+                _("notified by the funder on {date}", date=format_date(project.aid_on)),
+            )
+        )
+    for news in reversed(project.follow_ups):
+        jobs = ngettext("{count} job created", "{count} jobs created", news.jobs) if news.jobs else ""
+        title = " · ".join(filter(None, (format_date(news.noted_on), _(news.advance.label), jobs)))
+        tools = (
+            (icon_button("edit", _("Edit"), on=partial(on_action, ProjectPageAction.NEWS, news), compact=True), _TOP),
+            (icon_button("trash", _("Remove"), on=partial(remove, news), compact=True), _TOP),
+        )
+        card.add(row((_build_icon_row("note", "text2", title, news.text), 1), *(tools if is_open else ()), spacing=0))
+    if project.follow_up_on is not None:
+        message = _("Next news by {date}.", date=format_date(project.follow_up_on))
+        if project.asked_on is not None:
+            message = " ".join((message, _("Asked for on {date}.", date=format_date(project.asked_on))))
+        elif project.has_news_request:
+            message = " ".join((message, _("The request is still to leave.")))
+        card.add(label(message, "small", wrap=True))
+    return card
+
+
+def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, today: date) -> CardPanel:
+    """Build the card showing each deadline and whether it was met, with an optional explanation."""
+    explanation = label(
+        _(
+            "The committee sits {committee} days before the closing. The marks are due {marks} days "
+            "before the committee,"
+            " the complete file {file} days before it. A day that is not worked gives way to the one before.",
+            committee=delays.committee_days,
+            marks=delays.review_days,
+            file=delays.file_days,
+        ),
+        "small",
+        wrap=True,
+    )
+
+    def toggle() -> None:
+        explanation.setVisible(explanation.isHidden())
+        assert heading.link is not None
+        heading.link.setText(_("Show the computation") if explanation.isHidden() else _("Hide the computation"))
+
+    card, heading = _build_card(_("Days to keep"), _("Show the computation"), toggle)
+    days, current = project.days, project.current_opinion if project.stage is not ProjectStage.READY else None
+    is_voted = current is not None and current.is_voted
+    is_over = is_voted or project.stop is not None
+    meeting_note = ""
+    if current is not None and current.given_on != days.committee_on:
+        meeting_note = _("it sits on {date}", date=format_long_date(current.given_on))
+    for title, day, is_met, more in (
+        (_("Complete file"), days.file_on, project.admitted_on is not None, ""),
+        (_("Marks of the rapporteurs"), days.review_on, project.note is not None, ""),
+        (_("Committee, at the latest"), days.committee_on, is_voted, meeting_note),
+    ):
+        look = ("checkcircle", "ok") if is_met else ("alert", "bad") if day < today and not is_over else None
+        card.add(
+            _build_icon_row(
+                *(look or ("clock", "text2")), title, " · ".join(filter(None, (format_long_date(day), more)))
+            )
+        )
+    card.add(
+        _build_icon_row("calendar", "text2", _("Closing day of the call"), format_long_date(project.closes_on)),
+        explanation,
+    )
+    explanation.hide()
+    return card
+
+
+def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -> CardPanel:
+    """Build the card with the meeting, its quorum for this item and the recused members."""
+    card, _heading = _build_card(
+        _("The committee"), _(ProjectPageAction.MEETING.value), partial(on_action, ProjectPageAction.MEETING)
+    )
+    card.add(_build_icon_row("meeting", "text2", opinion.meeting, format_long_date(opinion.given_on)))
+    if opinion.figures is not None and (quorum := opinion.figures.quorum).threshold is not None:
+        message = _(
+            "{counted} of {base} on this item, {threshold} required",
+            counted=quorum.counted,
+            base=quorum.base,
+            threshold=quorum.threshold,
+        )
+        look = ("checkcircle", "ok") if quorum.counted >= quorum.threshold else ("alert", "bad")
+        card.add(_build_icon_row(*look, _("Quorum"), message))
+    card.add(
+        *(
+            _build_icon_row("door", "text2", _("{name} steps aside", name=name), reason)
+            for name, reason in opinion.recused
+        )
+    )
+    if opinion.is_awaited:
+        message = _(
+            "Who belongs to the carrier or to a partner steps aside by itself. Name a competitor in the sitting."
+        )
+        card.add(label(message, "small", wrap=True))
+    return card
+
 
 _RIGHT_WIDTH, _STACKED_BELOW, _UNLIMITED_WIDTH = 320, 820, 16_777_215
 
@@ -91,17 +352,17 @@ class ProjectView(QFrame):
             self._request_action,
             [opinion for opinion in project.opinions if opinion.figures or opinion.is_awaited],
         )
-        left = [detail_cards.build_opinion_card(project, opinion, on_action) for opinion in opinions[-1:]]
+        left = [build_opinion_card(project, opinion, on_action) for opinion in opinions[-1:]]
         if project.label is not None and (project.label.notified_on or project.follow_ups):
-            left.append(detail_cards.build_follow_up_card(project, loaded.currency, on_action, self.news_removed.emit))
+            left.append(build_follow_up_card(project, loaded.currency, on_action, self.news_removed.emit))
         file, grid = (
-            detail_cards.build_application_card(project, loaded.currency, on_action),
-            detail_cards.build_scores_card(project, on_action),
+            build_application_card(project, loaded.currency, on_action),
+            build_scores_card(project, on_action),
         )
         left += [grid, file] if opinions else [file, grid]
-        left += [detail_cards.build_opinion_card(project, opinion, on_action) for opinion in reversed(opinions[:-1])]
-        right = [detail_cards.build_project_deadlines_card(project, loaded.rules.delays, loaded.today)]
-        right += [detail_cards.build_committee_card(opinion, on_action) for opinion in opinions[-1:]]
+        left += [build_opinion_card(project, opinion, on_action) for opinion in reversed(opinions[:-1])]
+        right = [build_project_deadlines_card(project, loaded.rules.delays, loaded.today)]
+        right += [build_committee_card(opinion, on_action) for opinion in opinions[-1:]]
         for side, side_cards in ((self._left, left), (self._right, right)):
             clear_layout(side.content)
             side.add(*side_cards, None)

@@ -25,6 +25,7 @@ from secretariat.core.routes import (
 )
 from secretariat.features.projects.rows import FollowUpRow, ProjectRow, ReviewRow
 from secretariat.features.projects.rules import ProjectStage
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.detail_view import ProjectsPageData, ProjectView
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
@@ -45,8 +46,8 @@ _SCORABLE_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDU
 
 def _load_page_data(app: Application) -> ProjectsPageData:
     return ProjectsPageData(
-        projects=app.projects.projects(),
-        rules=app.projects.rules(),
+        projects=app.service(ProjectsService).projects(),
+        rules=app.service(ProjectsService).rules(),
         currency=app.association.detail().currency,
         today=app.today,
     )
@@ -185,9 +186,9 @@ class ProjectsPage(MasterDetailPage):
         elif action in (ProjectPageAction.EDIT, ProjectPageAction.AGAIN):
             self._edit_application(project, is_copy=action is ProjectPageAction.AGAIN)
         elif action is ProjectPageAction.ADMIT:
-            self.run_action(partial(app.projects.admit, project.id))
+            self.run_action(partial(app.service(ProjectsService).admit, project.id))
         elif action is ProjectPageAction.RESUME:
-            self.run_action(partial(app.projects.resume, project.id))
+            self.run_action(partial(app.service(ProjectsService).resume, project.id))
         elif action is ProjectPageAction.RAPPORTEURS or (action is ProjectPageAction.MARKS and not project.reviews):
             self.run_action(app.committees.person_choices, partial(forms.open_rapporteurs_form, project))
         elif action is ProjectPageAction.MARKS:
@@ -197,7 +198,11 @@ class ProjectsPage(MasterDetailPage):
             forms.open_marks_form(project, target or next_review)
         elif action is ProjectPageAction.SCHEDULE:
             self.run_action(
-                lambda: (app.projects.open_meetings(), app.committees.committees(), app.projects.last_committee()),
+                lambda: (
+                    app.service(ProjectsService).open_meetings(),
+                    app.committees.committees(),
+                    app.service(ProjectsService).last_committee(),
+                ),
                 partial(forms.open_schedule_form, project),
             )
         elif action is ProjectPageAction.OPINION:
@@ -228,7 +233,8 @@ class ProjectsPage(MasterDetailPage):
         route = NotifyOpinionsRoute(meeting_id, project_id)
         if any(project.awaits_number(meeting_id) for project in self._loaded.projects):
             self.run_action(
-                partial(self.app.projects.issue_attestations, meeting_id), lambda _numbers: self.context.go_to(route)
+                partial(self.app.service(ProjectsService).issue_attestations, meeting_id),
+                lambda _numbers: self.context.go_to(route),
             )
         else:
             self.context.go_to(route)
@@ -240,10 +246,10 @@ class ProjectsPage(MasterDetailPage):
 
     def _remove(self) -> None:
         if (project := self._get_shown_project()) is not None:
-            self.run_action(partial(self.app.projects.remove, project.id, project.version))
+            self.run_action(partial(self.app.service(ProjectsService).remove, project.id, project.version))
 
     def _remove_news(self, news: FollowUpRow) -> None:
-        self.run_action(partial(self.app.projects.remove_follow_up, news.id, news.version))
+        self.run_action(partial(self.app.service(ProjectsService).remove_follow_up, news.id, news.version))
 
     def build_actions_menu(self) -> QMenu:
         """Build the menu of secondary actions on the displayed project."""
@@ -259,7 +265,8 @@ class ProjectsPage(MasterDetailPage):
             )
         if stage is ProjectStage.SCHEDULED:
             menu.addAction(
-                _("Take off the agenda"), lambda: self.run_action(partial(self.app.projects.unschedule, project.id))
+                _("Take off the agenda"),
+                lambda: self.run_action(partial(self.app.service(ProjectsService).unschedule, project.id)),
             )
         if stage is ProjectStage.FOLLOWED:
             menu.addAction(_("Ask for news…"), lambda: go(RequestProjectNewsRoute(project.id)))
@@ -275,7 +282,7 @@ class ProjectsPage(MasterDetailPage):
 
     def build_documents_menu(self) -> QMenu:
         """Build the menu of the displayed project's printable documents."""
-        menu, project, service = PlainMenu(self), self._get_shown_project(), self.app.projects
+        menu, project, service = PlainMenu(self), self._get_shown_project(), self.app.service(ProjectsService)
         if project is None:
             return menu
 

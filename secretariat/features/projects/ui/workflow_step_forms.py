@@ -32,8 +32,15 @@ from secretariat.features.projects.commands import (
     WriteOpinion,
 )
 from secretariat.features.projects.rows import CommitteeMeetingChoice, FollowUpRow, ProjectRow, ReviewRow
-from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStopReason, compute_project_deadlines
-from secretariat.features.projects.rules.scoring_grid import MAX_CRITERIA, MAX_MARK
+from secretariat.features.projects.rules import (
+    MAX_CRITERIA,
+    MAX_MARK,
+    Opinion,
+    ProjectProgress,
+    ProjectStopReason,
+    compute_project_deadlines,
+)
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.detail_view import ProjectsPageData
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -74,7 +81,7 @@ class ProjectForms:
     """Open one form per method; the caller loads the choices beforehand."""
 
     def __init__(self, page: MasterDetailPage, loaded: ProjectsPageData) -> None:
-        self._page, self._loaded, self._service = page, loaded, page.app.projects
+        self._page, self._loaded, self._service = page, loaded, page.app.service(ProjectsService)
 
     def _build_date_edit(self, tense: DateTense) -> DateEdit:
         return DateEdit(tense, today=self._page.context.today)

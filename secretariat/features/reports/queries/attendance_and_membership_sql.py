@@ -1,11 +1,13 @@
-"""Define held events, participations and membership on a date (domain 10.1, decision 058)."""
+"""Load the events, participations and memberships that reports and summaries count."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from typing import Any
+from decimal import Decimal
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, or_, select
@@ -21,7 +23,62 @@ from secretariat.features.events.rules.kind_keys_and_labels import build_kind_ke
 from secretariat.features.members.models import Consent, Membership, MembershipState, Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import ENDED, Purpose, State
-from secretariat.features.reports.rows.attendance_and_membership import EventParticipation, HeldEvent, MembershipSpan
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldEvent:
+    """Hold an event that took place, with its kind's key and the association's name for that kind.
+
+    ``expected`` counts registrations, present or not, except cancelled and wait-listed ones.
+    """
+
+    id: int
+    title: str
+    held_on: date
+    kind: str
+    kind_name: str
+    expected: int
+
+
+class EventParticipation(NamedTuple):
+    """Hold one person's presence at an event; ``member_id`` is None for a guest.
+
+    ``who`` identifies the person: a party id, or the normalised name if there is no record.
+    """
+
+    event: HeldEvent
+    who: int | str
+    person_id: int | None
+    name: str
+    organisation_id: int | None
+    organisation_name: str
+    member_id: int | None
+    price: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MembershipSpan:
+    """Hold a membership period from ``joined_on`` (unbounded if None) to the day before ``left_on``.
+
+    ``pauses`` are suspensions as (first day, exclusive end). ``first_state_on`` is the date of the first state: the
+    date of data entry for a member without a joining date.
+    """
+
+    party_id: int
+    category_id: int
+    joined_on: date | None
+    left_on: date | None
+    pauses: tuple[tuple[date, date], ...] = ()
+    first_state_on: date = date.min
+
+    def covers(self, day: date) -> bool:
+        """Return whether the membership had begun and not ended on a date."""
+        return (self.joined_on or date.min) <= day < (self.left_on or date.max)
+
+    def is_active_on(self, day: date) -> bool:
+        """Return whether the membership covers a date and is not suspended then."""
+        return self.covers(day) and not any(first <= day < end for first, end in self.pauses)
+
 
 _APPLYING = (State.PROSPECT, State.CANDIDATE)
 _NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)

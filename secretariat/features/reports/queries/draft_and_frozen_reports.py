@@ -24,15 +24,14 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     parse_report_year,
 )
 from secretariat.features.members.models import Party
+from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
-from secretariat.features.reports.queries.all_figures import compute_report_figures
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_publication_opt_outs, load_year_span
 from secretariat.features.reports.queries.figure_builders import ReportContext
+from secretariat.features.reports.queries.figures import compute_report_figures
 from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
 from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FigureSourceLine, ReportCard
-from secretariat.features.reports.rules.indicators import get_all_indicators, get_indicator_key, list_indicators
-from secretariat.features.reports.text import format_report_version_name, format_report_year
-from secretariat.features.reports.text.suggested_sentences import suggest_card_sentence
+from secretariat.features.reports.text import format_report_version_name, format_report_year, suggest_card_sentence
 
 REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6

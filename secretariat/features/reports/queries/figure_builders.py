@@ -19,8 +19,11 @@ from secretariat.features.association.queries import load_association, load_enab
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rules import PartyKind, is_sole_trader
-from secretariat.features.reports.queries.attendance_and_membership_sql import load_membership_periods, members_on
-from secretariat.features.reports.rows.attendance_and_membership import MembershipSpan
+from secretariat.features.reports.queries.attendance_and_membership_sql import (
+    MembershipSpan,
+    load_membership_periods,
+    members_on,
+)
 from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
 
 T = TypeVar("T")

@@ -17,6 +17,7 @@ from secretariat.core.locale_formatting import NOTHING, format_short_day_month
 from secretariat.core.routes import Route
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
+from secretariat.features.reports.indicators import get_indicator_key
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
 from secretariat.features.reports.rules import (
     FigureSourceLine,
@@ -25,7 +26,6 @@ from secretariat.features.reports.rules import (
     SourceLineKind,
     compute_percent_change,
 )
-from secretariat.features.reports.rules.indicators import get_indicator_key
 from secretariat.features.reports.ui.figure_cards import ALL_FIGURES_PREFIX
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext

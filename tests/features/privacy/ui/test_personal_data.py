@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import DataRequestsRoute, HomeRoute, PeopleToEraseRoute, PersonalDataRoute
 from secretariat.features.privacy.rules import RetentionCategory
-from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog
+from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.simulated_user import SimulatedUser

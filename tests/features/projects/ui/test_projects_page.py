@@ -19,6 +19,7 @@ from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.features.projects.rules import Opinion, ProjectStage
+from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction, choose_next_project_action
 from secretariat.hookspecs.search import SearchGroup
@@ -34,7 +35,7 @@ pytestmark = pytest.mark.leaves_home
 @pytest.mark.usefixtures("no_stray_windows")
 def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: SimulatedUser) -> None:
     app = opened.context.opened
-    existing = next(row for row in app.projects.projects() if row.title.startswith("Réemploi"))
+    existing = next(row for row in app.service(ProjectsService).projects() if row.title.startswith("Réemploi"))
     opened.show_page("projects")
     settle(opened)
     page = opened.current_page()
@@ -94,7 +95,7 @@ def test_notifying_numbers_the_labels_and_opens_the_desk(opened: MainWindow, han
     assert page.view.main.text() == "Notifier"
     hands.double_click(page.view.main)
     settle(opened)
-    labels = [row.label for row in opened.context.opened.projects.projects() if row.label]
+    labels = [row.label for row in opened.context.opened.service(ProjectsService).projects() if row.label]
     assert [(label.number or "")[-3:] for label in labels] == ["001", "002", "003"]
     (readers,) = (table for table in opened.current_page().findChildren(RowTableView) if table.isVisible())
     assert len(readers.shown_rows()) == 5
@@ -125,7 +126,7 @@ def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(opened: Main
         hands.type(text)
         hands.press("Ctrl+Return")
         assert page.editor.form.invalid_keys() == wrong
-    assert opened.context.opened.projects.rules().grid.floors == (350, 325, 200)
+    assert opened.context.opened.service(ProjectsService).rules().grid.floors == (350, 325, 200)
 
 
 @pytest.mark.usefixtures("no_stray_windows")
@@ -146,7 +147,7 @@ def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
 def test_the_search_finds_a_project_and_a_charter(opened: MainWindow) -> None:
     app = opened.context.opened
     app.search.update_index()
-    existing = app.projects.projects()[0]
+    existing = app.service(ProjectsService).projects()[0]
     assert app.search.search_index(existing.title, group=SearchGroup.WORKS).results[0].route == ProjectRoute(
         existing.id
     )
@@ -159,7 +160,7 @@ def test_the_search_finds_a_project_and_a_charter(opened: MainWindow) -> None:
 def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:
     (row,) = (
         row
-        for row in opened.context.opened.projects.projects()
+        for row in opened.context.opened.service(ProjectsService).projects()
         if row.current_opinion and row.current_opinion.is_given and row.current_opinion.opinion is Opinion.ADJOURNED
     )
     assert row.current_opinion is not None
@@ -174,7 +175,7 @@ def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWin
     app = opened.context.opened
     meeting = next(
         row.current_opinion.meeting_id
-        for row in app.projects.projects()
+        for row in app.service(ProjectsService).projects()
         if row.current_opinion and row.current_opinion.is_awaited
     )
     noted = [elector.party_id for elector in app.live_meeting.detail(meeting).electors[1:]]

@@ -8,8 +8,8 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 
 from secretariat.core.routes import MeetingRoute, MembersRoute, YearReportRoute
-from secretariat.features.related_members.ui.related_voters_dialog import RelatedVotersDialog
-from secretariat.features.reports.service.member_year_summary import YEAR_SUMMARY_KEY
+from secretariat.features.related_members.ui import RelatedVotersDialog
+from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.ui.shell.main_window import MainWindow

@@ -1,0 +1,494 @@
+"""Preview and record a contact's change of employer or death.
+
+History stays with the former organisation, and board seats are left to the board.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, time, timedelta
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_day_month, format_money, format_short_date
+from secretariat.core.text_normalization import name_key
+from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import alias
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
+from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc
+from secretariat.features.events.service.registration_and_check_in import promote_waiting
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.stale_mail import DEATH_RECORDED
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine
+from secretariat.features.meetings.queries import load_roll_record
+from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.service.agenda_and_documents import insert_agenda_item
+from secretariat.features.members import queries as members
+from secretariat.features.members.models import Consent, Contact, Membership, Party
+from secretariat.features.members.mutations.edit_member import end_contact, set_roles
+from secretariat.features.members.mutations.membership_states import change_membership_state
+from secretariat.features.members.rules import ENDED, ContactRoleKind, PartyKind, State
+from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
+from secretariat.features.merge.policies import UPCOMING_STATES
+from secretariat.features.merge.queries import build_record_card
+from secretariat.features.merge.rows import Colleague, ContactAffiliation, DepartureImpact, Namesake
+from secretariat.features.merge.rules import ContactChangeError
+from secretariat.features.tasks.models import Task
+from secretariat.features.tasks.task_mutations import flag_tasks_of_deceased
+
+
+def load_departure_impact(
+    session: Session, contact_id: int, on: date, today: date, joins_id: int | None = None
+) -> DepartureImpact:
+    """Load the registrations, clubs and seats affected when a contact leaves an organisation.
+
+    The contact ends the day before ``on``; ``joins_id`` is the new organisation. Raises ``NotFoundError``.
+    """
+    contact = session.get(Contact, contact_id)
+    if contact is None:
+        raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+    firm = members.load_member_detail(session, contact.organisation_id, max(on, today))
+    departing = next(row for row in firm.contacts if row.id == contact_id)
+    others = (row for row in firm.contacts if row.person_id != departing.person_id and row.is_present(max(on, today)))
+    colleagues = [
+        Colleague(id=row.id, name=row.name, is_alternate=ContactRoleKind.ALTERNATE in row.roles) for row in others
+    ]
+    assembly = find_next_meeting(session, max(on, today), Meeting.kind.in_(ASSEMBLIES))
+    sent = select_current_convocations(assembly.id if assembly else 0, Message.id).where(Message.party_id == firm.id)
+    joins = members.select_current_memberships(Membership.state).where(Membership.party_id == joins_id)
+    is_member = joins_id is None or session.scalar(joins) is State.ACTIVE
+    current_mandates = load_current_mandates(
+        session, on, Mandate.person_id == departing.person_id, Mandate.organisation_id == firm.id
+    )
+    return DepartureImpact(
+        contact_id=contact_id,
+        version=contact.version,
+        name=departing.name,
+        function=departing.function,
+        former_firm=build_record_card(firm),
+        is_representative=ContactRoleKind.REPRESENTATIVE in departing.roles,
+        colleagues=tuple(sorted(colleagues, key=lambda colleague: not colleague.is_alternate)),
+        assembly=assembly.title if assembly else "",
+        is_convened=session.scalar(sent.where(Message.sent_on.is_not(None)).limit(1)) is not None,
+        registrations=tuple(_iter_registration_affiliations(session, contact, firm.name, max(on, today))),
+        clubs=tuple(
+            _build_club_affiliation(*pair, is_member=is_member)
+            for pair in current_mandates
+            if pair[1].kind in JOINABLE_KINDS
+        ),
+        seats=tuple(
+            _build_seat_affiliation(session, *pair, firm.name, today)
+            for pair in current_mandates
+            if pair[1].kind not in JOINABLE_KINDS
+        ),
+    )
+
+
+def find_namesake_contacts(session: Session, name: str, excluded_id: int, on: date) -> tuple[Namesake, ...]:
+    """Return the current contacts with this name in organisations other than ``excluded_id``."""
+    firm = alias(Party, "firm")
+    query = (
+        select(Contact.id, Party.name, firm.name)
+        .join(Party, Party.id == Contact.person_id)
+        .join(firm, firm.id == Contact.organisation_id)
+        .where(Party.kind == PartyKind.PERSON, Party.folded_name == name, Contact.organisation_id != excluded_id)
+        .where(Contact.until.is_(None), Contact.since.is_(None) | (Contact.since <= on))
+    )
+    rows = session.execute(query.order_by(Contact.id)) if name_key(name) else ()
+    return tuple(Namesake(contact_id=id_, name=full_name, organisation=firm_name) for id_, full_name, firm_name in rows)
+
+
+def find_next_meeting(session: Session, on: date, *conditions: ColumnElement[bool]) -> Meeting | None:
+    """Return the first upcoming meeting on or after a date that meets the conditions, or None."""
+    query = select(Meeting).where(Meeting.state.in_(UPCOMING_STATES), Meeting.held_on >= on, *conditions)
+    return session.scalars(query.order_by(Meeting.held_on, Meeting.id)).first()
+
+
+def find_next_board_meeting(session: Session, today: date) -> Meeting | None:
+    """Return the next board meeting whose agenda can still be extended, or None."""
+    return find_next_meeting(session, today, Meeting.kind == MeetingKind.BOARD, Meeting.first_meeting_id.is_(None))
+
+
+def load_current_mandates(
+    session: Session, on: date, *conditions: ColumnElement[bool]
+) -> list[tuple[Mandate, Committee]]:
+    """Load (mandate, committee) pairs that meet the conditions and have not ended before ``on``."""
+    last = func.coalesce(Mandate.ended_on, Mandate.planned_end_on)
+    query = (
+        select(Mandate, Committee)
+        .join(Committee, Committee.id == Mandate.body_id)
+        .order_by(Committee.position, Mandate.id)
+    )
+    return [
+        (mandate, body) for mandate, body in session.execute(query.where(*conditions, last.is_(None) | (last >= on)))
+    ]
+
+
+def iter_upcoming_registrations(
+    session: Session, on: date, *conditions: ColumnElement[bool]
+) -> Iterator[tuple[Registration, str, str]]:
+    """Yield (registration, event title and date, amount paid as text) for events from ``on``.
+
+    The amount is empty if nothing was paid.
+    """
+    zone = load_time_zone(session)
+    paid = select(func.sum(RegistrationPayment.amount, type_=Cents))
+    paid = paid.where(RegistrationPayment.registration_id == Registration.id)
+    query = (
+        select(Registration, Event, paid.scalar_subquery())
+        .join(Event, Event.id == Registration.event_id)
+        .where(Registration.state.in_((*EXPECTED, RegistrationState.WAITING)), Event.state != EventState.CANCELLED)
+        .where(Event.starts_at >= local_time_to_utc(on, time(), zone), *conditions)
+    )
+    for row, event, amount in session.execute(query.order_by(Event.starts_at)):
+        day = format_day_month(event.starts_at.astimezone(ZoneInfo(zone)).date())
+        yield (
+            row,
+            f"{event.title}, {day}",
+            format_money(amount, load_currency(session)) if amount and amount > 0 else "",
+        )
+
+
+def format_seat_title(session: Session, mandate: Mandate, body: Committee) -> str:
+    """Format a mandate's function and committee, such as « Trésorière · Bureau »."""
+    civility = session.get_one(Party, mandate.person_id).civility
+    return f"{format_mandate_title(mandate.function, mandate.title, civility, body.kind)} · {body.name}"
+
+
+def _iter_registration_affiliations(
+    session: Session, contact: Contact, firm: str, on: date
+) -> Iterator[ContactAffiliation]:
+    conditions = Registration.person_id == contact.person_id, Registration.organisation_id == contact.organisation_id
+    for row, title, paid in iter_upcoming_registrations(session, on, *conditions):
+        registered_on = format_day_month(row.registered_at.astimezone(ZoneInfo(load_time_zone(session))).date())
+        detail = (
+            _("{amount} paid by {name}", amount=paid, name=firm)
+            if paid
+            else _("Registered on {date}", date=registered_on)
+        )
+        yield ContactAffiliation(id=row.id, title=title, detail=detail, follows=not paid)
+
+
+def _build_club_affiliation(mandate: Mandate, body: Committee, *, is_member: bool) -> ContactAffiliation:
+    joining = _(JOINING_LABELS[body.is_by_admission])
+    return ContactAffiliation(
+        id=mandate.id,
+        title=_("{body}, since {year}", body=body.name, year=mandate.starts_on.year),
+        detail=joining if is_member else _("Ends that day: the new organisation is not a member"),
+        follows=is_member and not body.is_by_admission,
+        is_open=is_member,
+    )
+
+
+def _build_seat_affiliation(
+    session: Session, mandate: Mandate, body: Committee, firm: str, today: date
+) -> ContactAffiliation:
+    title, board = format_seat_title(session, mandate, body), find_next_board_meeting(session, today)
+    if (end := mandate.ended_on or mandate.planned_end_on) is not None:
+        title = _("{mandate}, until {year}", mandate=title, year=end.year)
+    if board is None:
+        detail = _("The board decides: a task reminds you of it")
+    else:
+        detail = _("The board decides: added to its agenda of {date}", date=format_day_month(board.held_on))
+    return ContactAffiliation(
+        id=mandate.id,
+        title=_("{mandate}, in the name of {name}", mandate=title, name=firm),
+        detail=detail,
+        is_open=False,
+    )
+
+
+def load_death_impact(session: Session, contact_id: int, on: date, today: date) -> DepartureImpact:
+    """Load the registrations, mandates and other roles that a contact's death on ``on`` would end.
+
+    Only the successor is left to choose. Raises ``NotFoundError``.
+    """
+    impact, person_id = (
+        load_departure_impact(session, contact_id, on, today),
+        session.get_one(Contact, contact_id).person_id,
+    )
+    current_mandates, ends = load_current_mandates(session, on, Mandate.person_id == person_id), _("Ends that day")
+    if (board := find_next_board_meeting(session, today)) is None:
+        vacant = _("Ends that day; a task reminds you of the vacant seat")
+    else:
+        vacant = _(
+            "Ends that day; the vacant seat goes on the board's agenda of {date}", date=format_day_month(board.held_on)
+        )
+    return replace(
+        impact,
+        registrations=tuple(_iter_cancelled_registrations(session, person_id, today)),
+        clubs=tuple(
+            _build_fixed_affiliation(mandate.id, body.name, ends)
+            for mandate, body in current_mandates
+            if body.kind in JOINABLE_KINDS
+        ),
+        seats=tuple(
+            _build_fixed_affiliation(mandate.id, format_seat_title(session, mandate, body), vacant)
+            for mandate, body in current_mandates
+            if body.kind not in JOINABLE_KINDS
+        ),
+        others=(
+            *(
+                _build_fixed_affiliation(
+                    contact.id, _("Contact of {name}", name=session.get_one(Party, contact.organisation_id).name), ends
+                )
+                for contact in load_person_contacts(session, person_id, on)
+                if contact.id != contact_id
+            ),
+            *(
+                [_build_fixed_affiliation(membership.id, _("Member in person"), ends)]
+                if (membership := find_personal_membership(session, person_id))
+                else []
+            ),
+        ),
+    )
+
+
+def load_person_contacts(session: Session, person_id: int, on: date) -> list[Contact]:
+    """Load a person's contact records, in all organisations, that are current on a date or later."""
+    query = select(Contact).where(Contact.person_id == person_id, Contact.until.is_(None) | (Contact.until >= on))
+    return list(session.scalars(query.order_by(Contact.id)))
+
+
+def find_personal_membership(session: Session, person_id: int) -> Membership | None:
+    """Return a person's own membership, or None if there is none or it has ended."""
+    query = select(Membership).where(Membership.party_id == person_id, Membership.state.not_in(ENDED))
+    return session.scalars(query.order_by(Membership.id.desc())).first()
+
+
+def _iter_cancelled_registrations(session: Session, person_id: int, today: date) -> Iterator[ContactAffiliation]:
+    for row, title, paid in iter_upcoming_registrations(session, today, Registration.person_id == person_id):
+        paid_detail = _("Withdrawn; the first page reminds you of the {amount} paid", amount=paid)
+        yield _build_fixed_affiliation(
+            row.id, title, paid_detail if paid else _("Withdrawn: neither reminder nor badge")
+        )
+
+
+def _build_fixed_affiliation(id_: int, title: str, detail: str) -> ContactAffiliation:
+    return ContactAffiliation(id=id_, title=title, detail=detail, is_open=False)
+
+
+_MAX_TASK_LENGTH = 200
+
+
+def add_person_as_contact(unit: WriteUnit, person: Party, command: ChangeFirm | BecomeContact) -> Party:
+    """Make a person a contact of an organisation and return it. Raises ``ValidationError``."""
+    firm = unit.get(Party, members.resolve_merged_party_id(unit.session, command.organisation_id))
+    contacts = unit.session.query(Contact).filter_by(organisation_id=firm.id).all()
+    if firm.kind is not PartyKind.ORGANISATION:
+        raise _build_field_error("organisation_id", N_("“{name}” is a person: choose an organisation."), name=firm.name)
+    if any(contact.person_id == person.id and (contact.until or date.max) >= command.since for contact in contacts):
+        message = N_("{person} is a contact of {name} already.")
+        raise _build_field_error("organisation_id", message, person=person.name, name=firm.name)
+    values = Contact.column_values(command) | {
+        "organisation_id": firm.id,
+        "person_id": person.id,
+        "position": len(contacts),
+    }
+    unit.add(Contact(**values))
+    return firm
+
+
+def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
+    """Move a contact to another organisation, with the chosen registrations and clubs.
+
+    Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
+    """
+    contact = unit.load(Contact, command.contact_id, command.version)
+    person, since = unit.get(Party, contact.person_id), command.since
+    if contact.until is not None and contact.until < since:
+        raise ContactChangeError(
+            N_("{person} left on {date} already."), person=person.name, date=format_short_date(contact.until)
+        )
+    if contact.until is not None and contact.until >= today:
+        next_contacts = unit.session.query(Contact).filter_by(
+            person_id=person.id, since=contact.until + timedelta(days=1)
+        )
+        if (planned := next_contacts.first()) is not None:
+            message = N_("{person} is to go to {name} on {date}: first remove this contact from that record.")
+            raise ContactChangeError(
+                message,
+                person=person.name,
+                name=unit.get(Party, planned.organisation_id).name,
+                date=format_short_date(contact.until + timedelta(days=1)),
+            )
+    if contact.since is not None and since < contact.since:
+        raise _build_field_error(
+            "since",
+            N_("{person} is known there since {date} only: choose a later day."),
+            person=person.name,
+            date=format_short_date(contact.since),
+        )
+    impact = load_departure_impact(unit.session, contact.id, since, today, command.organisation_id)
+    firm = add_person_as_contact(unit, person, command)
+    unit.label(
+        N_("{person} goes from {former} to {name}"), person=person.name, former=impact.former_firm.name, name=firm.name
+    )
+    if since > today:
+        unit.label(
+            N_("{person} will go from {former} to {name} on {day}"),
+            person=person.name,
+            former=impact.former_firm.name,
+            name=firm.name,
+            day=format_short_date(since),
+        )
+    if contact.email and person.email.lower() == contact.email.lower():
+        # For a future move, clear it: mail then uses the address of the contact valid on each date.
+        person.email = command.email if since <= today else ""
+    end_contact(unit, contact, since)
+    if impact.is_representative:
+        replace_representative(unit, impact, command.successor_id, since, today)
+    for affiliation in impact.registrations:
+        if affiliation.id in command.registrations:
+            registration = unit.get(Registration, affiliation.id)
+            registration.organisation_id, registration.organisation_name, registration.email = (
+                firm.id,
+                firm.name,
+                command.email,
+            )
+        else:
+            message = _("Ask who comes in place of {person}: {event}", person=impact.name, event=affiliation.title)
+            add_departure_task(unit, impact, since, message)
+    for affiliation in impact.clubs:
+        follows = affiliation.is_open and affiliation.id in command.clubs
+        _leave_club(unit, unit.get(Mandate, affiliation.id), since, firm if follows else None)
+    if impact.seats:
+        title = _("Mandate of {person}, who leaves {name}", person=impact.name, name=impact.former_firm.name)
+        refer_seats_to_board(unit, impact, title, since, today)
+
+
+def refer_seats_to_board(unit: WriteUnit, impact: DepartureImpact, title: str, since: date, today: date) -> None:
+    """Put a departing person's seats on the next board agenda, or create a task if none is planned."""
+    if (board := find_next_board_meeting(unit.session, today)) is None:
+        add_departure_task(unit, impact, since, _("To put before the board: {subject}", subject=title))
+    else:
+        insert_agenda_item(
+            unit, board, MeetingAgendaItem(title=title, details="\n".join(seat.title for seat in impact.seats))
+        )
+
+
+def replace_representative(
+    unit: WriteUnit, impact: DepartureImpact, successor_id: int | None, since: date, today: date
+) -> None:
+    """Make the successor the organisation's representative, also on the next assembly's roll.
+
+    Without a successor, a task is created instead.
+    """
+    successor = next((colleague for colleague in impact.colleagues if colleague.id == successor_id), None)
+    if successor is not None:
+        contacts = members.load_contacts(unit.session, max(since, today), organisation_ids=[impact.former_firm.id])
+        roles = (
+            role
+            for contact in contacts
+            if contact.id == successor.id
+            for role in contact.roles
+            if role is not ContactRoleKind.ALTERNATE
+        )
+        set_roles(unit, unit.get(Contact, successor.id), [ContactRoleKind.REPRESENTATIVE, *roles], since)
+    elif successor_id is not None:
+        raise ContactChangeError(
+            N_("This person is no contact of {name} any more: choose another."), name=impact.former_firm.name
+        )
+    else:
+        add_departure_task(
+            unit,
+            impact,
+            since,
+            _(
+                "Seat to fill: ask who represents {name} after {person}",
+                name=impact.former_firm.name,
+                person=impact.name,
+            ),
+        )
+    if successor is not None and impact.is_convened:
+        add_departure_task(
+            unit,
+            impact,
+            today,
+            _("Send the convocation to {person}: {title}", person=successor.name, title=impact.assembly),
+        )
+    assembly = find_next_meeting(unit.session, max(since, today), Meeting.kind.in_(ASSEMBLIES))
+    if (roll := assembly and load_roll_record(unit.session, assembly.id)) is not None:
+        for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=impact.former_firm.id):
+            line.representative = successor.name if successor else ""
+            line.correction = _("{person} left on {date}", person=impact.name, date=format_short_date(since))
+
+
+def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Party | None) -> None:
+    """End a club mandate and renew it for ``follows_to``; past years stay with the former firm."""
+    if mandate.starts_on >= since and follows_to is not None:
+        mandate.organisation_id = follows_to.id
+        return
+    if follows_to is not None:
+        unit.add(Mandate(**Mandate.column_values(mandate) | {"organisation_id": follows_to.id, "starts_on": since}))
+    mandate.ended_on, mandate.end_reason = max(since - timedelta(days=1), mandate.starts_on), _("Changed organisation")
+
+
+def add_departure_task(unit: WriteUnit, impact: DepartureImpact, on: date, text: str) -> None:
+    """Create a task, due on ``on``, on the record of the organisation that a person leaves."""
+    unit.add(Task(text=text[:_MAX_TASK_LENGTH], party_id=impact.former_firm.id, due_on=on, author=unit.actor))
+
+
+def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
+    return ValidationError({field: UserError(message, **values)})
+
+
+def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
+    """End a deceased person's contacts, registrations, mandates, consents and membership.
+
+    Raises ``ValidationError`` for an impossible date, ``ContactChangeError`` if the contact has already left, and a
+    ``UserError`` for a stale record or a wrong membership state.
+    """
+    session, contact, day = unit.session, unit.load(Contact, command.contact_id, command.version), command.died_on
+    impact, person_id = load_death_impact(session, contact.id, day, today), contact.person_id
+    if contact.until is not None and contact.until < today:
+        raise ContactChangeError(
+            N_("{person} left on {date} already."), person=impact.name, date=format_short_date(contact.until)
+        )
+    if day > today:
+        message = N_("{date} is still to come: check the day of the death.")
+        raise ValidationError({"died_on": UserError(message, date=format_short_date(day))})
+    if contact.since is not None and day < contact.since <= today:
+        message = N_("{person} is known there since {date} only: choose a later day.")
+        raise ValidationError(
+            {"died_on": UserError(message, person=impact.name, date=format_short_date(contact.since))}
+        )
+    unit.label(DEATH_RECORDED, person=impact.name)
+    flag_tasks_of_deceased(unit, person_id)
+    for post in load_person_contacts(session, person_id, day):
+        post_impact = impact if post is contact else load_departure_impact(session, post.id, day, today)
+        successor_id = command.successor_id if post is contact else None
+        end_contact(unit, post, day)
+        if post_impact.is_representative:
+            replace_representative(unit, post_impact, successor_id, day, today)
+    for registration, title, _paid in list(
+        iter_upcoming_registrations(session, today, Registration.person_id == person_id)
+    ):
+        event = session.get_one(Event, registration.event_id, with_for_update=True)
+        registration.state, registration.arrived_at = RegistrationState.CANCELLED, None
+        for promoted in promote_waiting(unit, event):
+            add_departure_task(
+                unit, impact, today, _("Tell {person} that a place is free: {event}", person=promoted.name, event=title)
+            )
+    for mandate in (unit.get(Mandate, affiliation.id) for affiliation in (*impact.clubs, *impact.seats)):
+        mandate.ended_on, mandate.end_reason = max(day, mandate.starts_on), _("Death")
+    if impact.seats:
+        refer_seats_to_board(
+            unit, impact, _("Vacant seat after the death of {person}", person=impact.name), today, today
+        )
+    for consent in session.query(Consent).filter_by(party_id=person_id, withdrawn_on=None).all():
+        consent.withdrawn_on = max(day, consent.given_on)
+    if (membership := find_personal_membership(session, person_id)) is not None:
+        change_membership_state(unit, membership, State.DECEASED, day, "", "", today=today)

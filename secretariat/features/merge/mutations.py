@@ -1,0 +1,407 @@
+"""Merge one record into another, remove the duplicates that this creates, and undo a merge.
+
+Each step is flushed separately and so has its own row change in the journal; unmerging reverts those that are still
+current (decision 053).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterator
+from datetime import date
+from typing import Any, TypeVar
+
+from sqlalchemy import Column, select
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.model_base import Record
+from secretariat.db.partial_revert import (
+    delete_inserted_rows,
+    get_model_class,
+    get_row_values,
+    iter_referencing_rows,
+    restore_row,
+    violates_unique_constraint,
+)
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.rules import get_mandate_end
+from secretariat.features.dues.models import Allocation, Due, Payment
+from secretariat.features.events.models import Registration
+from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.meetings.models import Attendance, RollLine
+from secretariat.features.meetings.rules import MERGED, AttendanceStatus
+from secretariat.features.members.models import (
+    Consent,
+    Contact,
+    ContactRole,
+    Headcount,
+    Membership,
+    MembershipState,
+    OnMerge,
+    Party,
+    PartyAddress,
+    PartyMerge,
+)
+from secretariat.features.members.mutations.edit_member import end_role
+from secretariat.features.members.mutations.rename_and_convert_party import (
+    set_former_names,
+    update_name_references,
+    update_party_names,
+)
+from secretariat.features.members.queries import load_former_names
+from secretariat.features.members.rules import ENDED, AddressKind, ContactRoleKind, State
+from secretariat.features.merge.policies import belongs_to_final_meeting, get_merge_policies
+from secretariat.features.merge.queries import (
+    CATEGORY,
+    COLLEGE,
+    COLUMNS_BY_FIELD,
+    EXTRA,
+    HEADCOUNT,
+    NAME,
+    RevertibleMerge,
+    build_party_filter,
+    load_merge,
+)
+from secretariat.features.merge.rules import rank_membership_state
+
+R = TypeVar("R", bound=Record)
+
+
+def merge_roll_lines(unit: WriteUnit, kept: Party, absorbed_id: int, membership: Membership | None, on: date) -> None:
+    """Leave a merged member one voting line on the frozen roll of each upcoming meeting.
+
+    The other line stays, without a vote and with the reason.
+    """
+    session = unit.session
+    correction = _("Records merged on {date}: {name}", date=format_short_date(on), name=kept.name)
+    for line in session.query(RollLine).filter_by(party_id=absorbed_id).all():
+        if belongs_to_final_meeting(session, RollLine.__tablename__, get_row_values(line)):
+            continue
+        kept_line = session.query(RollLine).filter_by(roll_id=line.roll_id, party_id=kept.id).first()
+        if kept_line is None:
+            line.party_id = kept.id
+            line.membership_id = membership.id if membership and line.membership_id else None
+        else:
+            if line.may_vote and not kept_line.may_vote:  # the dues were paid under the other record
+                kept_line.may_vote, kept_line.votes, kept_line.reasons, kept_line.correction = (
+                    True,
+                    line.votes,
+                    line.reasons,
+                    correction,
+                )
+            line.may_vote, line.votes, line.reasons = False, 0, [[MERGED, {"name": kept.name}]]
+        line.correction = correction
+        session.flush()
+
+
+def deduplicate_moved_rows(unit: WriteUnit, kept_id: int, moved: Collection[Record], on: date) -> None:
+    """Combine each row that a merge ``moved`` with the kept record's equivalent row, if any."""
+
+    def iter_duplicates(kind: type[R], key: Callable[[R], Hashable]) -> Iterator[tuple[R, R]]:
+        """Yield (existing row, moved row) pairs with the same key, skipping rows without a key."""
+        rows = unit.session.scalars(select(kind).where(build_party_filter(kind, kept_id)).order_by(kind.id)).all()
+        existing_by_key = {key(row): row for row in rows if row not in moved}
+        for row in rows:
+            if row in moved and key(row) and (existing := existing_by_key.pop(key(row), None)) is not None:
+                yield existing, row
+                unit.session.flush()
+
+    for contacts in iter_duplicates(
+        Contact, lambda row: (row.until or on) >= on and (row.organisation_id, row.person_id)
+    ):
+        _join_contacts(unit, *contacts, on)
+    _keep_one_representative(unit, kept_id, moved, on)
+    _apply_later_opt_outs(unit, kept_id)
+    for registrations in iter_duplicates(Registration, _get_registration_key):
+        _join_registrations(unit, *registrations)
+    for kept_row, moved_row in iter_duplicates(Attendance, lambda row: row.meeting_id):
+        attending = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+        unit.delete(kept_row if moved_row.presence in attending and kept_row.presence not in attending else moved_row)
+    for mandates in iter_duplicates(Mandate, lambda row: _get_end_date(row) >= on and (row.body_id, row.person_id)):
+        for mandate, other in (mandates, mandates[::-1]):
+            is_within = mandate.starts_on <= other.starts_on and _get_end_date(other) <= _get_end_date(mandate)
+            if is_within and mandate.function is other.function and not _is_referenced(unit, other):
+                unit.delete(other)
+                break
+
+
+def _join_contacts(unit: WriteUnit, kept: Contact, duplicate: Contact, on: date) -> None:
+    """Merge two contacts into one with the roles of both."""
+    roles = unit.session.query(ContactRole).order_by(ContactRole.id)
+    current_roles = {
+        kept_role.role for kept_role in roles.filter_by(contact_id=kept.id) if (kept_role.until or on) >= on
+    }
+    for role in roles.filter_by(contact_id=duplicate.id).all():
+        if role.role in current_roles:
+            unit.delete(role)
+        else:
+            role.contact_id = kept.id
+    for column in (Contact.function, Contact.email, Contact.phone):
+        setattr(kept, column.key, getattr(kept, column.key) or getattr(duplicate, column.key))
+        unit.session.flush()
+    unit.delete(duplicate)
+
+
+def _keep_one_representative(unit: WriteUnit, kept_id: int, moved: Collection[Record], on: date) -> None:
+    """Keep the kept record's representative and make the other one an alternate."""
+    query = select(ContactRole, Contact).join(Contact, Contact.id == ContactRole.contact_id)
+    query = query.where(Contact.organisation_id == kept_id, ContactRole.until.is_(None)).order_by(ContactRole.id)
+    current_roles = unit.session.execute(query).all()
+    alternates = {contact.id for role, contact in current_roles if role.role is ContactRoleKind.ALTERNATE}
+    representatives = [
+        (role, contact) for role, contact in current_roles if role.role is ContactRoleKind.REPRESENTATIVE
+    ]
+    moved_role_ids = {change.first_id for change in unit.row_changes if change.table == ContactRole.__tablename__}
+    for role, contact in sorted(representatives, key=lambda pair: pair[1] in moved or pair[0].id in moved_role_ids)[1:]:
+        end_role(unit, role, on)
+        if contact.id not in alternates:
+            unit.add(ContactRole(contact_id=contact.id, role=ContactRoleKind.ALTERNATE, since=on))
+
+
+def _apply_later_opt_outs(unit: WriteUnit, kept_id: int) -> None:
+    """Withdraw a consent if the other record holds a later withdrawal for the same purpose."""
+    consents = unit.session.query(Consent).filter_by(party_id=kept_id).order_by(Consent.id).all()
+    for active in (consent for consent in consents if consent.withdrawn_on is None):
+        opt_out_dates = (
+            consent.withdrawn_on for consent in consents if consent.purpose == active.purpose and consent.withdrawn_on
+        )
+        active.withdrawn_on = min((day for day in opt_out_dates if day > active.given_on), default=None)
+    unit.session.flush()
+
+
+def _get_registration_key(row: Registration) -> Hashable:
+    return row.state is not RegistrationState.CANCELLED and (row.event_id, row.person_id or row.folded_name)
+
+
+def _join_registrations(unit: WriteUnit, *both: Registration) -> None:
+    """Keep the paid or signed registration, with the more advanced state, and cancel the other."""
+
+    def progress(row: Registration) -> tuple[bool, bool]:
+        return row.state is RegistrationState.PRESENT, row.state in EXPECTED
+
+    staying, other = sorted(both, key=lambda row: (_is_referenced(unit, row), progress(row)), reverse=True)
+    if progress(other) > progress(staying):
+        staying.state, staying.arrived_at = other.state, other.arrived_at
+    other.state, other.arrived_at = RegistrationState.CANCELLED, None
+
+
+def _get_end_date(mandate: Mandate) -> date:
+    return get_mandate_end(mandate.planned_end_on, mandate.ended_on) or date.max
+
+
+def _is_referenced(unit: WriteUnit, row: Record) -> bool:
+    return any(iter_referencing_rows(unit.session, row.__tablename__, row.id))
+
+
+def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str]) -> None:
+    """Merge the absorbed record into the kept one and archive it.
+
+    ``taken_keys`` lists the compared fields for which the absorbed record's value wins.
+    """
+    kept, absorbed, on = unit.get(Party, merge.kept_id), unit.get(Party, merge.absorbed_id), merge.merged_on
+    before = kept.name
+    _take_values(unit, kept, absorbed, taken_keys)
+    _drop_rejected_rows(unit, kept, absorbed, taken_keys)
+    membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)
+    _move_money(unit, absorbed.id, kept.id, membership)
+    merge_roll_lines(unit, kept, absorbed.id, membership, on)
+    moved = set(_move_rows(unit, absorbed.id, kept.id))
+    deduplicate_moved_rows(unit, kept.id, moved, on)
+    _break_parent_cycle(unit, kept)
+    names = load_former_names(unit.session, kept.id).get(kept.id, ())
+    set_former_names(unit, kept, [*names, before, absorbed.name], on)
+    for name in (before, absorbed.name):
+        update_name_references(unit, name, kept.name)
+    unit.session.flush()
+    if not absorbed.is_archived:
+        kept.is_archived, absorbed.is_archived = False, True
+    unit.session.flush()
+
+
+def reassign_due_or_payment(unit: WriteUnit, row: Due | Payment, party_id: int, open_on: date) -> None:
+    """Move a due or payment to another party.
+
+    If it falls in the locked period, before ``open_on``, it stays booked to the original party.
+    """
+    is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
+    if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
+        early = select(Allocation.id).where(Allocation.due_id == row.id, Allocation.begins_on < open_on)
+        is_locked = unit.session.scalar(early.limit(1)) is not None
+    booked_to = row.booked_to or (row.party_id if is_locked else None)
+    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to
+
+
+def _take_values(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Collection[str]) -> None:
+    for key in taken_keys:
+        for name in COLUMNS_BY_FIELD.get(key, ()):
+            value = getattr(absorbed, name)
+            setattr(kept, name, None if name == Party.parent_id.key and value == kept.id else value)
+        if key == NAME:
+            update_party_names(kept)
+        if key.startswith(EXTRA):
+            name = key.removeprefix(EXTRA)
+            rest = {other: value for other, value in kept.extra.items() if other != name}
+            kept.extra = rest | ({name: absorbed.extra[name]} if name in absorbed.extra else {})
+        unit.session.flush()
+    if absorbed.notes.strip() not in kept.notes:
+        kept.notes = "\n".join(filter(None, (kept.notes.strip(), absorbed.notes.strip())))
+    unit.session.flush()
+
+
+def _drop_rejected_rows(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Collection[str]) -> None:
+    """Delete the addresses and headcounts that conflict with the chosen ones."""
+    session = unit.session
+    for kind in AddressKind:
+        loser = kept if kind.value in taken_keys else absorbed
+        for address in session.query(PartyAddress).filter_by(party_id=loser.id, kind=kind).all():
+            unit.delete(address)
+    winner, loser = (absorbed, kept) if HEADCOUNT in taken_keys else (kept, absorbed)
+    chosen = session.query(Headcount).filter_by(party_id=winner.id).order_by(Headcount.counted_on.desc()).first()
+    losing_counts = session.query(Headcount).filter_by(party_id=loser.id).order_by(Headcount.counted_on.desc()).all()
+    if chosen is None or not losing_counts or losing_counts[0].count != chosen.count:
+        for count in (
+            headcount for headcount in losing_counts if chosen is None or headcount.counted_on >= chosen.counted_on
+        ):
+            unit.delete(count)
+
+
+def _merge_memberships(
+    unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Collection[str], on: date
+) -> Membership | None:
+    """Continue the more active membership under the kept number; return the kept membership.
+
+    The absorbed membership is ended as if it had never run separately.
+    """
+    surviving, duplicate = (
+        unit.session.query(Membership).filter_by(party_id=party.id).order_by(Membership.id.desc()).first()
+        for party in (kept, absorbed)
+    )
+    if surviving is None or duplicate is None:
+        return surviving
+    groups = {
+        f"{key}_id": getattr(duplicate if key in taken_keys else surviving, f"{key}_id") for key in (CATEGORY, COLLEGE)
+    }
+    states = (
+        unit.session.query(MembershipState).filter_by(membership_id=duplicate.id).order_by(MembershipState.id).all()
+    )
+    future_states = [change for change in states if change.since > on]
+    if rank_membership_state(duplicate.state) > rank_membership_state(surviving.state):
+        period = Membership.column_values(duplicate) | {"party_id": kept.id, "number": surviving.number}
+        surviving, copied = (
+            _update_membership(unit, Membership() if surviving.state in ENDED else surviving, period),
+            states,
+        )
+    elif surviving.state is duplicate.state and surviving.left_on is None and future_states:
+        copied = future_states
+        _update_membership(unit, surviving, {"left_on": duplicate.left_on, "state_since": surviving.state_since or on})
+    else:
+        copied = []
+    for state in copied:
+        unit.add(MembershipState(**MembershipState.column_values(state) | {"membership_id": surviving.id}))
+    _update_membership(unit, surviving, groups)
+    both_run = {surviving.state, duplicate.state} <= {State.ACTIVE, State.SUSPENDED}
+    if both_run or surviving.state is duplicate.state:
+        # Seniority can decide who votes, so it must not depend on which record is kept.
+        is_duplicate_older = both_run and (duplicate.joined_on or date.max) < (surviving.joined_on or date.max)
+        first, second = (duplicate, surviving) if is_duplicate_older else (surviving, duplicate)
+        for column in (Membership.joined_on, Membership.admitted_by, Membership.admitted_on):
+            _update_membership(unit, surviving, {column.key: getattr(first, column.key) or getattr(second, column.key)})
+    for state in future_states:
+        unit.delete(state)
+    if duplicate.state not in ENDED:
+        left_on = min(duplicate.joined_on or on, on)
+        _update_membership(unit, duplicate, {"state": State.DISSOLVED, "state_since": on, "left_on": left_on})
+    return surviving
+
+
+def _update_membership(unit: WriteUnit, row: Membership, values: dict[str, Any]) -> Membership:
+    for name, value in values.items():
+        setattr(row, name, value)
+    return unit.add(row)
+
+
+def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Membership | None) -> None:
+    open_on = load_first_unlocked_date(unit.session)
+    for due in unit.session.query(Due).filter_by(party_id=absorbed_id).all():
+        assert membership is not None
+        reassign_due_or_payment(unit, due, kept_id, open_on)
+        due.membership_id = membership.id
+    for payment in unit.session.query(Payment).filter_by(party_id=absorbed_id).all():
+        reassign_due_or_payment(unit, payment, kept_id, open_on)
+    unit.session.flush()
+
+
+def _move_rows(unit: WriteUnit, absorbed_id: int, kept_id: int) -> Iterator[Record]:
+    """Point the movable rows at the kept record, yielding each row moved."""
+    session = unit.session
+    for column in (
+        column for column, policy in get_merge_policies().items() if policy in (OnMerge.FOLLOWS, OnMerge.UNTIL_HELD)
+    ):
+        kind = get_model_class(column.table.name)
+        rows = session.scalars(select(kind).where(column == absorbed_id).order_by(kind.id)).all()
+        for row in [
+            candidate
+            for candidate in rows
+            if not (isinstance(candidate, Message) and _is_duplicate_message(unit, candidate, kept_id))
+        ]:
+            if _may_move(unit, row, column, kept_id):
+                setattr(row, column.name, kept_id)
+                yield row
+        session.flush()
+
+
+def _may_move(unit: WriteUnit, row: Record, column: Column[Any], kept_id: int) -> bool:
+    values = get_row_values(row) | {column.name: kept_id}
+    return not belongs_to_final_meeting(unit.session, column.table.name, values) and not violates_unique_constraint(
+        unit.session, column.table, values
+    )
+
+
+def _is_duplicate_message(unit: WriteUnit, message: Message, kept_id: int) -> bool:
+    """Return whether an unsent message was also written to the kept record.
+
+    It then stays with the absorbed record and is never sent. A numbered document is never a duplicate.
+    """
+    if message.state not in {*QUEUED_STATES, MessageState.PRINTED} or message.paper:
+        return False
+    same = select(Message.id).filter_by(mailing_id=message.mailing_id, party_id=kept_id)
+    is_effective = Message.state.not_in((*UNDELIVERED_STATES, MessageState.WITHDRAWN))
+    return unit.session.scalar(same.where(is_effective).limit(1)) is not None
+
+
+def _break_parent_cycle(unit: WriteUnit, kept: Party) -> None:
+    """Clear the parent of a record that the merge made its own ancestor."""
+    seen, ancestor_id = {kept.id}, kept.parent_id
+    while ancestor_id is not None and ancestor_id not in seen:
+        seen.add(ancestor_id)
+        ancestor_id = unit.get(Party, ancestor_id).parent_id
+    if ancestor_id == kept.id:
+        kept.parent_id = None
+    unit.session.flush()
+
+
+def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
+    """Revert the changes of a merge that are still current; return (absorbed name, kept name).
+
+    Raises ``CannotUnmergeError`` or ``NotFoundError``.
+    """
+    session = unit.session
+    merge = load_merge(session, merge_id)
+    merged, open_on = RevertibleMerge(session, merge), load_first_unlocked_date(session)
+    if merged.obstacle:
+        raise merged.obstacle
+    for change in (row_change for row_change in reversed(merged.row_changes) if row_change.operation != "insert"):
+        row = session.get(get_model_class(change.table), change.first_id)
+        if not isinstance(row, Due | Payment) or "party_id" not in change.after:
+            restore_row(unit, change)
+        elif row.party_id == change.after["party_id"]:  # its period may have been locked since the merge
+            reassign_due_or_payment(unit, row, change.before["party_id"], open_on)
+            if isinstance(row, Due):
+                row.membership_id = change.before["membership_id"]
+            session.flush()
+    delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
+    return merge.name, unit.get(Party, merge.kept_id).name

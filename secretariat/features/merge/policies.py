@@ -1,0 +1,83 @@
+"""Decide which rows a merge may move: by the policy of each foreign key, and never those of a held meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import cache
+from typing import Any
+
+from sqlalchemy import Column, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.model_base import Base
+from secretariat.db.partial_revert import get_model_class, get_row_values
+from secretariat.features.meetings.live_meeting.models import AttendeeMovement
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import MEETING_TABLES
+from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.queries import load_roll_record
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.voting.models import BallotMark, OnlineVote
+from secretariat.features.members.models import Contact, Membership, OnMerge, Party
+
+SEALED_TABLES = frozenset(
+    (*(kind.__tablename__ for kind, _column, _through in MEETING_TABLES), BallotMark.__tablename__)
+)
+"""The tables covered by the seal of a meeting."""
+
+
+@cache
+def get_merge_policies() -> dict[Column[Any], OnMerge | None]:
+    """Map each foreign key to a party, membership or contact to its merge policy; None if undeclared.
+
+    Columns declare it in their ``info``. By default, rows of sealed tables follow a party until their meeting is held.
+    """
+    target_tables = {kind.__tablename__ for kind in (Party, Membership, Contact)}
+    policies: dict[Column[Any], OnMerge | None] = {}
+    for table in Base.metadata.sorted_tables:
+        for column in table.columns:
+            for target in {key.column.table.name for key in column.foreign_keys} & target_tables:
+                is_sealed = table.name in SEALED_TABLES and target == Party.__tablename__
+                policies[column] = column.info.get("on_merge", OnMerge.UNTIL_HELD if is_sealed else None)
+    return policies
+
+
+UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
+
+
+def is_meeting_final(session: Session, meeting: Meeting) -> bool:
+    """Return whether a meeting's minutes are signed, or it is no longer upcoming and has its own roll."""
+    is_over = meeting.state not in UPCOMING_STATES and load_roll_record(session, meeting.id) is not None
+    return is_over or meeting.minutes_state in LOCKED_MINUTES
+
+
+def belongs_to_final_meeting(session: Session, table: str, values: Mapping[str, Any]) -> bool:
+    """Return whether a row, given by its column values, is in a sealed table of a final meeting."""
+    if table not in SEALED_TABLES:
+        return False
+    if (meeting_id := values.get("meeting_id")) is not None:
+        meeting = session.get(Meeting, meeting_id)
+        return meeting is not None and is_meeting_final(session, meeting)
+    for key in Base.metadata.tables[table].foreign_keys:
+        parent_table, id_ = key.column.table.name, values.get(key.parent.name)
+        owner = (
+            session.get(get_model_class(parent_table), id_)
+            if parent_table in SEALED_TABLES and id_ is not None
+            else None
+        )
+        if owner is not None and belongs_to_final_meeting(session, parent_table, get_row_values(owner)):
+            return True
+    return False
+
+
+def find_meeting_in_progress(session: Session, party_ids: Collection[int]) -> Meeting | None:
+    """Return a meeting with one of the parties on its roll that is open or counting arrivals or votes."""
+    has_begun = Meeting.id.in_(select(AttendeeMovement.meeting_id)) | Meeting.id.in_(select(OnlineVote.meeting_id))
+    meeting_ids = (
+        select(Roll.meeting_id).join(RollLine, RollLine.roll_id == Roll.id).where(RollLine.party_id.in_(party_ids))
+    )
+    query = select(Meeting).where(
+        (Meeting.state == MeetingState.OPEN) | (Meeting.state.in_(UPCOMING_STATES) & has_begun),
+        Meeting.minutes_state.not_in(LOCKED_MINUTES),
+        Meeting.id.in_(meeting_ids),
+    )
+    return session.scalars(query.order_by(Meeting.id)).first()

@@ -1,0 +1,307 @@
+"""Answer an access request: collect all data held on a person, export it and find the address (GDPR-3)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime, time
+from decimal import Decimal
+from functools import partial
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import Column, Table, select
+from sqlalchemy.orm import Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.i18n import TextChoices, _
+from secretariat.core.postal_addresses import get_address_country
+from secretariat.db.attachments import attachment
+from secretariat.db.change_journal import from_journal_value, to_journal_value
+from secretariat.db.journal_reading import Values, iter_former_values
+from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
+from secretariat.features.association.queries import load_association_detail, load_stationery
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.events.queries.letter_recipients import build_guest_recipient
+from secretariat.features.mail.rows import MailAttachment
+from secretariat.features.members.importing.existing_member_values import format_field_value
+from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.models import Consent, Party, PartyAddress
+from secretariat.features.members.queries.addressees import build_addressee
+from secretariat.features.members.rows import ConsentRow, MemberAddressee
+from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
+from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
+from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.features.privacy.models import DataRequest
+from secretariat.features.privacy.queries.data_subjects import (
+    load_selected_subjects,
+)
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    find_row_label,
+    get_data_spec,
+    load_rows_by_column,
+)
+from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
+from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings
+from secretariat.features.tasks.models import PartyFile
+from secretariat.pdf.atomic_file_output import PdfWriteError
+
+_PURPOSES = {purpose.value: purpose.label for purpose in Purpose}
+_INTERNAL_COLUMNS = (Party.version.key, Party.sort_key.key, Party.folded_name.key)
+
+
+def build_dossier(
+    session: Session, person: DataSubjectRow, today: date, facts: Mapping[str, tuple[str, Any]]
+) -> PersonalDataDossier:
+    """Collect all data held on a person, to answer an access request.
+
+    ``facts`` maps each party field to its (title, formatter).
+    """
+    scan = PersonalDataScan(session, (person,), today)
+    builder = _DossierBuilder(scan, facts)
+    parts = (
+        builder.build_identity_section(),
+        *(
+            builder.build_table_section(spec)
+            for spec in PERSONAL_DATA_SPECS
+            if spec.facts and spec.title and spec.kind is not Party
+        ),
+        builder.build_former_values_section(),
+        builder.build_mentions_section(),
+    )
+    consents = scan.rows[Consent.__tablename__].values()
+    return PersonalDataDossier(
+        person=person,
+        on=today,
+        parts=tuple(section for section in parts if section.rows),
+        consents=tuple(ConsentRow(**{name: row[name] for name in ConsentRow.__annotations__}) for row in consents),
+    )
+
+
+class _DossierBuilder:
+    """Build readable sections, showing foreign keys as names and enums as labels."""
+
+    def __init__(self, scan: PersonalDataScan, facts: Mapping[str, tuple[str, Any]]) -> None:
+        self._scan, self._session, self._facts = scan, scan.session, facts
+        self._person = scan.people[0]
+        association = load_association_detail(scan.session)
+        self._zone, self._currency = ZoneInfo(association.time_zone), association.currency
+        self._row_cache: dict[tuple[str, int], Values] = {}
+
+    def build_identity_section(self) -> DossierSection:
+        """List the party's fields, with differing values from merged or deleted records."""
+        spec = get_data_spec(Party)
+        rows = self._get_owned_rows(spec)
+        rows.sort(key=lambda row: row["id"] != self._person.id)
+        lines = dict.fromkeys(line for row in rows for line in self._format_fields(row))
+        if not rows:
+            lines = dict.fromkeys(self._format_fields({"name": self._person.name, "email": self._person.email}))
+        return DossierSection(
+            key=spec.name,
+            title=_("Identity"),
+            titles=(_("Field"), _("Value")),
+            rows=tuple(lines),
+            data=_serialize_rows(rows),
+        )
+
+    def build_table_section(self, spec: PersonalDataSpec) -> DossierSection:
+        """List a table's rows that belong or are linked to the person, without uninformative columns."""
+        rows = self._get_owned_rows(spec)
+        for link in spec.beside:
+            rows += load_rows_by_column(self._session, spec.table, self._person.party_ids, link.key).values()
+        rows = list({row["id"]: row for row in rows}.values())
+        labels = list(dict.fromkeys(fact.label for fact in spec.facts if fact.label))
+        cells = [[self._format_cell(spec, row, label) for label in labels] for row in rows]
+        visible_columns = [
+            index for index in range(len(labels)) if any(line[index] not in ("", self._person.name) for line in cells)
+        ]
+        return DossierSection(
+            key=spec.name,
+            title=_(spec.title),
+            titles=tuple(_(labels[index]) for index in visible_columns),
+            rows=tuple(tuple(line[index] for index in visible_columns) for line in cells),
+            data=_serialize_rows(rows),
+        )
+
+    def build_former_values_section(self) -> DossierSection:
+        """List the earlier values of the person's data that the journal still holds."""
+        lines = []
+        for spec in (
+            candidate
+            for candidate in PERSONAL_DATA_SPECS
+            if candidate.kind is PartyAddress or any(f.is_identifier for f in candidate.facts)
+        ):
+            for _id, before, changed_at in iter_former_values(self._session, spec.table, self._scan.rows[spec.name]):
+                text_values = {name: value for name, value in before.items() if name in spec.text_columns}
+                lines += [(changed_at, *line) for line in self._format_fields(text_values)]
+        lines.sort(key=lambda line: line[0])
+        return DossierSection(
+            key="former_values",
+            title=_("Former values, in the history"),
+            titles=(_("Field"), _("Value"), _("Until")),
+            rows=tuple((title, value, self._format_date(changed_at)) for changed_at, title, value in lines),
+            data=tuple(
+                {"field": title, "value": value, "until": to_journal_value(changed_at)}
+                for changed_at, title, value in lines
+            ),
+        )
+
+    def build_mentions_section(self) -> DossierSection:
+        """List excerpts that mention the person in rows that are not the person's own."""
+        lines: dict[tuple[str, str], None] = {}
+        for spec in (candidate for candidate in PERSONAL_DATA_SPECS if candidate.title):
+            for row in self._scan.mentions[spec.name].values():
+                texts = collect_strings([row[name] for name in spec.text_columns if name not in _INTERNAL_COLUMNS])
+                excerpt = max(map(self._scan.traces.excerpt, texts), key=len, default="")
+                where = " · ".join(filter(None, (_(spec.title), find_row_label(self._session, spec.table, row))))
+                lines |= {(where, excerpt): None} if excerpt else {}
+        return DossierSection(
+            key="mentions",
+            title=_("Named elsewhere"),
+            titles=(_("Where"), _("Text")),
+            rows=tuple(lines),
+            data=tuple({"where": where, "text": excerpt} for where, excerpt in lines),
+        )
+
+    def _get_owned_rows(self, spec: PersonalDataSpec) -> list[Values]:
+        """Return the person's rows, including those in the journal for a deleted person."""
+        rows = list(self._scan.rows[spec.name].values())
+        if self._person.id < 0 or spec.kind is Party:
+            columns, empty = spec.table.c, dict.fromkeys(spec.table.c.keys())
+            for row in self._scan.deleted_rows[spec.name].values():
+                rows.append(
+                    empty | {name: from_journal_value(columns[name], row[name]) for name in row if name in columns}
+                )
+        return sorted(rows, key=lambda row: row["id"])
+
+    def _format_fields(self, row: Values) -> Iterator[tuple[str, str]]:
+        for name in (field for field in (*PARTY_FACTS, *row) if row.get(field) and field != Party.kind.key):
+            if name == Party.extra.key:
+                yield from ((get_extra_title(title), format_extra_value(value)) for title, value in row[name].items())
+            elif name in self._facts:
+                title, write = self._facts[name]
+                yield title, write(row[name])
+            row = {**row, name: None}
+
+    def _format_cell(self, spec: PersonalDataSpec, row: Values, label: str) -> str:
+        return ", ".join(filter(None, (self._format_column(spec, row, f) for f in spec.facts if f.label == label)))
+
+    def _format_column(self, spec: PersonalDataSpec, row: Values, fact: PersonalColumnSpec) -> str:
+        column = fact.column
+        value = self._resolve_column(spec.table, row, column)
+        if value is not None and (key := next(iter(column.foreign_keys), None)) is not None:
+            target = self._load_row(key.column.table, value)
+            return str(target.get("name", target.get("title", "")))
+        if column is get_mapped_column(Consent.purpose):
+            return _(_PURPOSES.get(value, value))
+        if isinstance(value, datetime):
+            return (
+                locale_formatting.format_time(value.astimezone(self._zone).time())
+                if fact.label == "Hour"
+                else self._format_date(value)
+            )
+        if value and column.name.endswith("phone"):
+            return locale_formatting.format_phone(value)
+        return self._format_value(value)
+
+    def _format_value(self, value: Any) -> str:
+        match value:
+            case None:
+                return ""
+            case TextChoices():
+                return _(value.label)
+            case PaymentMethod():
+                return _(PAYMENT_METHOD_LABELS[value])
+            case Decimal():
+                return locale_formatting.format_money(value, self._currency) if value else ""
+            case date():
+                return locale_formatting.format_short_date(value)
+            case time():
+                return locale_formatting.format_time(value)
+            case dict():
+                return ", ".join(_("{title}: {state}", title=key, state=item) for key, item in value.items())
+        return str(value)
+
+    def _format_date(self, moment: datetime) -> str:
+        return locale_formatting.format_short_date(moment.astimezone(self._zone).date())
+
+    def _resolve_column(self, table: Table, row: Values, column: Column[Any], steps: int = 2) -> Any:
+        """Return a column's value from the row, or from a row up to ``steps`` foreign keys away."""
+        if column.table is table or not steps:
+            return row.get(column.name) if column.table is table else None
+        keys = sorted(table.foreign_keys, key=lambda key: (key.column.table is not column.table, key.parent.name))
+        for key in (
+            foreign_key
+            for foreign_key in keys
+            if row.get(foreign_key.parent.name) and foreign_key.column.table is not table
+        ):
+            target = self._load_row(key.column.table, row[key.parent.name])
+            if (value := self._resolve_column(key.column.table, target, column, steps - 1)) is not None:
+                return value
+        return None
+
+    def _load_row(self, table: Table, row_id: int) -> Values:
+        if (table.name, row_id) not in self._row_cache:
+            self._row_cache[table.name, row_id] = load_rows_by_column(self._session, table, [row_id]).get(row_id, {})
+        return self._row_cache[table.name, row_id]
+
+
+def _serialize_rows(rows: Sequence[Values]) -> tuple[dict[str, Any], ...]:
+    return tuple(
+        {name: to_journal_value(value) for name, value in row.items() if name not in _INTERNAL_COLUMNS} for row in rows
+    )
+
+
+def load_dossier(session: Session, person: DataSubjectRow, today: date) -> PersonalDataDossier:
+    """Load all data held on a person, labelling and formatting fields as member exports do."""
+    facts = {name: (field.label, partial(format_field_value, name)) for name, field in BY_KEY.items()}
+    return build_dossier(session, person, today, facts | {Party.name.key: (_("Name"), str)})
+
+
+def has_attached_files(session: Session, subjects: Iterable[DataSubjectRow]) -> bool:
+    """Return whether a file is attached to the record of any of these people."""
+    return not {id_ for subject in subjects for id_ in subject.party_ids}.isdisjoint(
+        session.scalars(select(PartyFile.party_id))
+    )
+
+
+def load_subject_files(session: Session, person: DataSubjectRow) -> tuple[MailAttachment, ...]:
+    """Load the files attached to a person's records, with their content."""
+    query = select(PartyFile.name, attachment.c.content, attachment.c.media_type).order_by(PartyFile.id)
+    query = query.join(attachment, attachment.c.digest == PartyFile.digest)
+    rows = session.execute(query.where(PartyFile.party_id.in_(person.party_ids)))
+    return tuple(MailAttachment(name=name, content=bytes(content), media_type=kind) for name, content, kind in rows)
+
+
+def export_dossier(session: Session, person_id: int, target: Path, today: date, actor: str) -> None:
+    """Write all data held on a person as JSON if ``target`` ends in ``.json``, else as a PDF."""
+    build_file = build_dossier_json if target.suffix.lower() == ".json" else build_dossier_pdf
+    (person,) = load_selected_subjects(session, [person_id], today)
+    export = build_file(load_dossier(session, person, today), load_stationery(session, today, actor))
+    with write_atomically(target, kind=PdfWriteError) as file:
+        file.write_bytes(export.content)
+
+
+def build_subject_recipient(session: Session, person: DataSubjectRow) -> MemberAddressee:
+    """Build the mail recipient for a non-member: the request's address, else own, else work.
+
+    The address of a former job is never used, because others now read that mailbox.
+    """
+    request_emails = select(DataRequest.email).where(
+        DataRequest.party_id == person.id, DataRequest.answered_on.is_(None)
+    )
+    own_email = "" if person.has_left_email else person.email
+    email = next(filter(None, session.scalars(request_emails.order_by(DataRequest.id.desc()))), own_email)
+    if person.id < 0:
+        return build_guest_recipient(person.id, person.name, email)
+    home = get_address_country(load_association_detail(session).address)
+    recipient = build_addressee(
+        session.get_one(Party, person.id), number="", email=email, people=(), postal=None, home=home
+    )
+    return replace(recipient, number=person.number)

@@ -1,0 +1,398 @@
+"""Anonymise people in tables, files, stored mail and the journal, without leaving an undo copy."""
+
+from __future__ import annotations
+
+import json
+from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from datetime import date
+from typing import Any
+
+from sqlalchemy import delete, select, update
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import name_key, normalize
+from secretariat.db.attachment_chunk_deduplication import (
+    BlobPacker,
+    assemble_blobs,
+    delete_unused_blob_pieces,
+    store_blob_pieces,
+)
+from secretariat.db.attachments import attachment
+from secretariat.db.change_journal import RowChange, journal_change, journal_entry, pack_row_values, unpack_row_values
+from secretariat.db.journal_reading import Values, chunk_ids, unpack_block_rows
+from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.models import AccountantExport, BankStatement
+from secretariat.features.dues.models import Invoice
+from secretariat.features.mail.models import Message, MessageFile
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.rules import State
+from secretariat.features.privacy.models import DataRequest, Erasure
+from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
+from secretariat.features.privacy.queries.erasure_plan import (
+    FileMentions,
+    build_erasure_plan,
+    find_file_mentions,
+    is_saved_email,
+    iter_erasure_obstacles,
+    iter_voucher_files,
+    load_digests_in_use,
+    load_online_statements_with_files,
+)
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    SPECS_BY_TABLE,
+    PersonalDataScan,
+    contains_trace,
+    get_data_spec,
+    load_rows_by_column,
+)
+from secretariat.features.privacy.rows import ErasurePlan
+from secretariat.features.privacy.rules import format_pseudonym
+from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, collect_strings
+from secretariat.formats.table_types import UnreadableFileError
+from secretariat.formats.text_extraction import extract_all_text, extract_text_and_stamps
+
+_NAME_COLUMNS = (Party.civility.key, Party.first_name.key, Party.folded_name.key)
+
+
+class RowAnonymizer:
+    """Rewrite rows, bypassing the journal, whose snapshots would keep the erased data.
+
+    ``changed`` holds the changed ids by table; ``pseudonyms`` maps person ids to their new names.
+    """
+
+    def __init__(self, unit: WriteUnit, scan: PersonalDataScan, pseudonyms: Mapping[int, str]) -> None:
+        self.unit, self.scan, self.pseudonyms = unit, scan, pseudonyms
+        self.changed: defaultdict[str, set[int]] = defaultdict(set)
+
+    def anonymize_values(self, spec: PersonalDataSpec, row_id: int, values: Values) -> dict[str, Any]:
+        """Return the anonymised column values of a current row or of a journal snapshot."""
+        owner = self.scan.owners[spec.name].get(row_id)
+        related = self.scan.related_people[spec.name].get(row_id, ())
+        cleaned = {name: self._anonymize_value(spec, name, value, owner, related) for name, value in values.items()}
+        if owner is None and cleaned.get("folded_name") and cleaned.get("name") != values.get("name"):
+            # has no word boundaries, so the search cannot find a name in it
+            cleaned["folded_name"] = name_key(cleaned["name"])
+        return cleaned
+
+    def rewrite_rows(self) -> None:
+        """Anonymise all rows of or about the people, except those retained by law or to be deleted."""
+        members = {
+            row["party_id"]
+            for row in self.scan.rows[Membership.__tablename__].values()
+            if row["state"] is not State.PROSPECT
+        }
+        for spec in PERSONAL_DATA_SPECS:
+            own = self.scan.rows[spec.name]
+            for row_id, row in self.scan.get_affected_rows(spec).items():
+                if not self.scan.is_retained_by_law(spec, row) and not (spec.delete_on_erasure and row_id in own):
+                    values = self.anonymize_values(spec, row_id, row)
+                    # members stay listed: they still count
+                    if spec.kind is Party and row_id in own and row_id not in members:
+                        values["is_archived"] = True
+                    self.write(spec, row, values)
+
+    def write(self, spec: PersonalDataSpec, row: Values, values: Values) -> None:
+        """Update a row without journaling. Raises ``StaleRecordError`` if it was changed meanwhile."""
+        table = spec.table
+        if changes := {name: value for name, value in values.items() if value != row[name]}:
+            # same version check as the ORM
+            as_read = update(table).filter_by(id=row["id"], version=row["version"])
+            statement = as_read.values(changes | {"version": row["version"] + 1})
+            result: Any = self.unit.session.execute(statement)
+            if result.rowcount != 1:
+                raise StaleRecordError
+            self.changed[spec.name].add(row["id"])
+            self.unit.row_changes.append(RowChange(spec.name, row["id"], row["id"], "update", {}, {}))
+
+    def remove(self, spec: PersonalDataSpec, ids: Collection[int]) -> None:
+        """Delete rows, first setting the foreign keys that refer to them to NULL."""
+        for other in PERSONAL_DATA_SPECS if ids else ():
+            for column in (key.parent for key in other.table.foreign_keys if key.column.table is spec.table):
+                for row in load_rows_by_column(self.unit.session, other.table, ids, column.name).values():
+                    self.write(other, row, {column.name: None})
+        for chunk in chunk_ids(ids):
+            self.unit.session.execute(delete(spec.table).where(spec.table.c.id.in_(chunk)))
+            self.unit.mark_table_changed(spec.kind)
+        self.changed[spec.name].update(ids)
+
+    def _anonymize_value(
+        self, spec: PersonalDataSpec, name: str, value: Any, owner: int | None, related: Collection[int]
+    ) -> Any:
+        fact = spec.column_specs.get(name) if owner is not None else None
+        if fact is None or owner is None or fact.policy is ErasurePolicy.STAYS or not value:
+            is_searchable = name in spec.text_columns and not name.endswith("digest")
+            return self.scan.traces.redact(value, self.pseudonyms, owner, related) if is_searchable else value
+        is_name = fact.policy is ErasurePolicy.NAMED or (spec is get_data_spec(Party) and name in _NAME_COLUMNS)
+        if is_name and owner in self.scan.ids_keeping_name and spec.kind is not Invoice:
+            return self.scan.traces.redact(value, self.pseudonyms, owner)
+        if fact.policy is ErasurePolicy.ERASED:
+            return get_erased_value(fact.column)
+        if spec.kind is Invoice:
+            return {"name": self.pseudonyms[owner], "parties": [], "lines": value["lines"]}
+        return normalize(self.pseudonyms[owner]) if name == Party.sort_key.key else self.pseudonyms[owner]
+
+
+_BATCH_SIZE = 2_000
+_MIN_QUOTE_LENGTH = 4  # characters from which a message value counts as quoting erased text
+
+
+def anonymize_history(eraser: RowAnonymizer, progress: Progress) -> None:
+    """Anonymise the journal; the affected entries stay listed but can no longer be undone."""
+    history = _JournalAnonymizer(eraser)
+    history.rewrite_row_changes(progress)
+    history.rewrite_messages()
+
+
+class _JournalAnonymizer:
+    def __init__(self, eraser: RowAnonymizer) -> None:
+        self._eraser, self._session, self._scan = eraser, eraser.unit.session, eraser.scan
+        self._changed = {name: sorted(ids | eraser.scan.owners[name].keys()) for name, ids in eraser.changed.items()}
+        self._irreversible_entry_ids: set[int] = set()
+        self._owners: defaultdict[int, set[int | None]] = defaultdict(set)  # by journal entry id
+        self._related_people: defaultdict[int, set[int]] = defaultdict(set)
+        self._erased: defaultdict[int, set[str]] = defaultdict(set)
+
+    def rewrite_row_changes(self, progress: Progress) -> None:
+        change, last = journal_change.c, 0
+        query = select(journal_change).order_by(change.id).limit(_BATCH_SIZE)
+        while rows := self._session.execute(query.where(change.id > last)).all():
+            progress.update(0, 0, _("Erasing in the history"))
+            last = rows[-1].id
+            for row in (candidate for candidate in rows if candidate.table_name in SPECS_BY_TABLE):
+                changed = self._changed.get(row.table_name, [])
+                if bisect_left(changed, row.first_id) < bisect_left(changed, row.last_id + 1):
+                    self._irreversible_entry_ids.add(row.entry_id)
+                self._rewrite_change(SPECS_BY_TABLE[row.table_name], row)
+
+    def rewrite_messages(self) -> None:
+        entry = journal_entry.c
+        rows = self._session.execute(select(entry.id, entry.actor, entry.message_values, entry.counter, entry.undoes))
+        # The first entry's message must not change: it identifies the association's backups.
+        first = self._session.scalar(select(entry.id).order_by(entry.id).limit(1))
+        for row in rows.all():
+            original = {
+                "actor": row.actor,
+                "message_values": json.loads(row.message_values),
+                "counter": json.loads(row.counter or "null"),
+            }
+            related, cleaned = self._related_people.get(row.undoes or row.id, ()), original
+            if contains_trace(self._scan.traces, original, related):
+                cleaned = {name: self._replace_traces(value, related=related) for name, value in original.items()}
+            cleaned = cleaned | {
+                "message_values": self._anonymize_message_values(
+                    row.undoes or row.id, original["message_values"], cleaned
+                )
+            }
+            changes = {name: value for name, value in cleaned.items() if value != original[name]}
+            if row.id == first:
+                changes.pop("message_values", None)
+            if changes:
+                plain = {name: value if name == "actor" else _to_json(value) for name, value in changes.items()}
+                self._session.execute(update(journal_entry).where(entry.id == row.id).values(plain))
+            if row.id in self._irreversible_entry_ids and row.undoes:
+                self._irreversible_entry_ids.add(row.undoes)
+        for chunk in chunk_ids(self._irreversible_entry_ids):
+            self._session.execute(update(journal_entry).where(entry.id.in_(chunk)).values(is_undoable=False))
+
+    def _rewrite_change(self, spec: PersonalDataSpec, row: Any) -> None:
+        owner = self._scan.owners[spec.name].get(row.first_id) if row.first_id == row.last_id else None
+        if owner is not None:
+            self._owners[row.entry_id].add(owner)
+        images: dict[str, bytes | None] = {}
+        for side, packed in (("before", row.before), ("after", row.after)):
+            if original := unpack_row_values(packed):
+                if row.operation == "block":
+                    lines = [
+                        self._anonymize_snapshot(spec, values["id"], values, row.entry_id)
+                        for values in unpack_block_rows(original)
+                    ]
+                    cleaned = original | {"rows": [list(values.values()) for values in lines]}
+                else:
+                    cleaned = self._anonymize_snapshot(spec, row.first_id, original, row.entry_id)
+                images |= {side: pack_row_values(cleaned)} if cleaned != original else {}
+        if images:
+            self._irreversible_entry_ids.add(row.entry_id)
+            self._session.execute(update(journal_change).where(journal_change.c.id == row.id).values(images))
+
+    def _anonymize_snapshot(
+        self, spec: PersonalDataSpec, row_id: int, values: dict[str, Any], entry_id: int
+    ) -> dict[str, Any]:
+        """Anonymise a row snapshot; dropped columns are erased in owned rows, searched in others."""
+        is_own = row_id in self._scan.owners[spec.name]
+        if related := self._scan.related_people[spec.name].get(row_id, set()):
+            self._related_people[entry_id] |= related
+        if not is_own and not contains_trace(self._scan.traces, values, related):
+            return values
+        cleaned = self._eraser.anonymize_values(spec, row_id, values)
+        cleaned |= {
+            name: None if is_own else self._replace_traces(cleaned[name])
+            for name in cleaned
+            if name not in spec.table.c
+        }
+        self._erased[entry_id].update(collect_strings([value for name, value in values.items() if not cleaned[name]]))
+        return cleaned
+
+    def _replace_traces(self, value: Any, own: int | None = None, related: Collection[int] = ()) -> Any:
+        return self._scan.traces.redact(value, self._eraser.pseudonyms, own, related)
+
+    def _anonymize_message_values(
+        self, entry_id: int, original: dict[str, Any], cleaned: dict[str, Any]
+    ) -> dict[str, Any]:
+        """Anonymise the message of an action on one person, erasing quotations of erased data."""
+        owners = self._owners.get(entry_id, set())
+        if len(owners) != 1:
+            return dict(cleaned["message_values"])
+        values, erased = self._replace_traces(original, next(iter(owners))), self._erased[entry_id]
+        for name, value in original.items():
+            quoted = value.strip("… ") if isinstance(value, str) and values[name] == value else ""
+            if len(quoted) >= _MIN_QUOTE_LENGTH and any(quoted in text for text in erased):
+                values[name] = _("[erased]")
+        return dict(values)
+
+
+def _to_json(value: Any) -> str:
+    return json.dumps(value, ensure_ascii=False)
+
+
+def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *, with_documents: bool) -> None:
+    """Delete the anonymised people's removable rows and files, and clean the files naming them.
+
+    Other parties' saved e-mails that name them are deleted too; other documents only ``with_documents``.
+    """
+    scan, session = eraser.scan, eraser.unit.session
+    digests = set(affected_files.removed)
+    outdated = {
+        _detach_file(eraser, get_data_spec(BankStatement), row)
+        for row in load_online_statements_with_files(scan).values()
+    }
+    _anonymize_message_bodies(eraser, affected_files)
+    for spec, row in (*affected_files.saved_emails, *(affected_files.documents if with_documents else ())):
+        digests.add(_detach_file(eraser, spec, row))
+    for spec, row in (*iter_voucher_files(scan), *affected_files.outdated):
+        if not scan.is_retained_by_law(spec, row):
+            outdated.add(_detach_file(eraser, spec, row))
+    invoices = set(_iter_retained_invoice_parts(eraser))
+    for spec in reversed(PERSONAL_DATA_SPECS):
+        own = scan.rows[spec.name]
+        if spec.file is not None:
+            digests |= {row[spec.file.key] for row in (own | scan.deleted_rows[spec.name]).values()}
+        if spec.delete_on_erasure:
+            eraser.remove(spec, own.keys() - (invoices if spec.kind is MessageFile else set()))
+    if with_documents:
+        eraser.remove(get_data_spec(MessageFile), [id_ for ids in affected_files.enclosures.values() for id_ in ids])
+    for chunk in chunk_ids((digests - load_digests_in_use(session) | outdated) - {None}):
+        session.execute(delete(attachment).where(attachment.c.digest.in_(chunk)))
+    delete_unused_blob_pieces(session, session.scalars(select(MessageFile.pieces)))
+    _anonymize_file_names(eraser)
+
+
+def _detach_file(eraser: RowAnonymizer, spec: PersonalDataSpec, row: Values) -> str:
+    """Clear a row's file, or delete the row if it requires one; return the file's digest."""
+    assert spec.file is not None
+    name = spec.file.key
+    if spec.table.c[name].nullable:
+        eraser.write(spec, load_rows_by_column(eraser.unit.session, spec.table, [row["id"]])[row["id"]], {name: None})
+    elif spec.kind is not AccountantExport:
+        eraser.remove(spec, [row["id"]])
+    return str(row[name])
+
+
+def _iter_retained_invoice_parts(eraser: RowAnonymizer) -> Iterator[int]:
+    """Yield the ids of message attachments that are invoices under legal retention."""
+    scan, spec = eraser.scan, get_data_spec(Invoice)
+    messages = scan.rows[Message.__tablename__]
+    invoices = load_rows_by_column(scan.session, spec.table, {row["paper"] for row in messages.values()}, "number")
+    retained_numbers = {row["number"] for row in invoices.values() if scan.is_retained_by_law(spec, row)}
+    for part_id, part in scan.rows[MessageFile.__tablename__].items():
+        if part["name"] and messages[part["message_id"]]["paper"] in retained_numbers:
+            yield part_id
+
+
+def _anonymize_message_bodies(eraser: RowAnonymizer, affected_files: FileMentions) -> None:
+    """Replace the people's names by their pseudonyms in messages sent to others."""
+    session, spec, packer = eraser.unit.session, get_data_spec(MessageFile), BlobPacker()
+    for row in load_rows_by_column(session, spec.table, affected_files.messages, "message_id").values():
+        if not row["name"]:
+            (content,) = assemble_blobs(session, [row["pieces"]], {})
+            text = eraser.scan.traces.redact(content.decode(), eraser.pseudonyms)
+            pieces, fresh = packer.pack(text.encode(), similarity_key=row["media_type"])
+            store_blob_pieces(session, fresh)
+            eraser.write(spec, row, {"pieces": pieces})
+
+
+def _anonymize_file_names(eraser: RowAnonymizer) -> None:
+    """Remove the people's names from the names of the remaining files."""
+    session, traces = eraser.unit.session, eraser.scan.traces
+    named = select(attachment.c.digest, attachment.c.file_name).where(attachment.c.file_name != "")
+    for digest, name in session.execute(named).all():
+        if (new_name := traces.redact(name, eraser.pseudonyms) or digest) != name:
+            session.execute(update(attachment).where(attachment.c.digest == digest).values(file_name=new_name))
+
+
+class ErasureBlockedError(UserError):
+    """Raised when the association still has dealings with a person to be anonymised."""
+
+
+def preview_erasure(session: Session, person_ids: Collection[int], today: date, progress: Progress) -> ErasurePlan:
+    """Build the erasure plan; if there are obstacles, return only those, without searching files."""
+    scan = PersonalDataScan(
+        session, load_selected_subjects(session, person_ids, today), today, progress, keeping_names=True
+    )
+    if blockers := tuple(iter_erasure_obstacles(scan)):
+        return ErasurePlan(people=tuple(scan.people), obstacles=blockers)
+    return build_erasure_plan(scan, find_file_mentions(scan, _extract_text, progress))
+
+
+def anonymise(
+    unit: WriteUnit, person_ids: Collection[int], today: date, with_documents: bool, progress: Progress
+) -> tuple[tuple[str, ...], TraceMatcher]:
+    """Anonymise people in tables, files and history; return their pseudonyms and former traces."""
+    scan = PersonalDataScan(
+        unit.session, load_selected_subjects(unit.session, person_ids, today), today, progress, keeping_names=True
+    )
+    for obstacle in iter_erasure_obstacles(scan):
+        raise ErasureBlockedError(N_("Nobody was made anonymous. {reason}"), reason=obstacle)
+    file_mentions = find_file_mentions(scan, _extract_text, progress)
+    pseudonyms = {}
+    for person in scan.people:
+        erasure = unit.add(
+            Erasure(party_id=person.id if person.id > 0 else None, erased_on=today, erased_by=unit.actor)
+        )
+        pseudonyms[person.id] = format_pseudonym(erasure.id)
+    eraser = RowAnonymizer(unit, scan, pseudonyms)
+    eraser.rewrite_rows()
+    _close_requests(eraser, today)
+    remove_rows_and_files(eraser, file_mentions, with_documents=with_documents)
+    anonymize_history(eraser, progress)
+    unit.is_undoable = unit.merges_with_open_editors = False
+    if len(pseudonyms) == 1:
+        unit.label(N_("Personal data erased: {name}"), name=next(iter(pseudonyms.values())))
+    else:
+        unit.label(N_("Personal data of {count} people erased"), count=len(pseudonyms))
+    return tuple(pseudonyms.values()), scan.traces
+
+
+def _close_requests(eraser: RowAnonymizer, today: date) -> None:
+    """Mark the open requests of the anonymised people as answered today."""
+    spec = get_data_spec(DataRequest)
+    for row in load_rows_by_column(eraser.unit.session, spec.table, eraser.scan.rows[spec.name]).values():
+        if row["answered_on"] is None:
+            eraser.write(spec, row, {"answered_on": today, "answer": row["answer"] or _("Data erased")})
+
+
+def _extract_text(content: bytes, name: str) -> str:
+    """Extract a file's text; for a saved e-mail, also its headers and Outlook's UTF-16 strings."""
+    if not is_saved_email(name):
+        return extract_all_text(content)
+    texts = [extract_all_text(content), *(content.decode(encoding, "ignore") for encoding in ("utf-8", "utf-16-le"))]
+    with suppress(UnreadableFileError):
+        texts += extract_text_and_stamps(content).pages
+    return "\n".join(texts)

@@ -1,0 +1,203 @@
+"""Provide the service for personal data exports, retention, erasure, requests and their reminders."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import UTC, date, datetime, time
+from pathlib import Path
+
+from sqlalchemy import exists, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.change_journal import journal_change, journal_entry
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules import ENDED, State
+from secretariat.features.privacy import queries
+from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
+from secretariat.features.privacy.models import DataRequest, Retention, RetentionExtension
+from secretariat.features.privacy.queries import load_data_requests, load_retention_years
+from secretariat.features.privacy.rows import (
+    DataSubjectRow,
+    ErasurePlan,
+    ErasureResult,
+    PersonalDataDossier,
+    PrivacyReminders,
+)
+from secretariat.features.privacy.rules import RetentionCategory, years_after
+
+
+def load_privacy_reminders(session: Session, today: date) -> PrivacyReminders:
+    """Load the open GDPR requests and the number of people whose retention has expired.
+
+    The number is 0 unless a period had expired by 1 January, so that the reminder comes once a year.
+    """
+    new_year, count = date(today.year, 1, 1), 0
+    if _may_have_expired_people(session, new_year):
+        from secretariat.features.privacy.queries.data_subjects import load_data_subjects
+
+        expiry_dates = [
+            person.until
+            for person in load_data_subjects(session, today)
+            if person.until is not None and person.until < today
+        ]
+        count = len(expiry_dates) if expiry_dates and min(expiry_dates) < new_year else 0
+    return PrivacyReminders(requests=load_data_requests(session, only_open=True), lapsed_count=count)
+
+
+def _may_have_expired_people(session: Session, on: date) -> bool:
+    """Return whether any retention period can have expired, to avoid scanning a recent database."""
+    cutoffs = {category: years_after(on, -years) for category, years in load_retention_years(session).items()}
+    left = max(
+        cutoffs[RetentionCategory.MEMBER], cutoffs[RetentionCategory.PROSPECT], cutoffs[RetentionCategory.CONTACT]
+    )
+    guests, deleted = (
+        datetime.combine(cutoffs[category], time.max, UTC)
+        for category in (RetentionCategory.GUEST, RetentionCategory.DELETED)
+    )
+    old = (
+        exists().where(Membership.state.in_((*ENDED, State.PROSPECT)), Membership.state_since < left),
+        exists().where(Membership.left_on < left),
+        exists().where(Contact.until < cutoffs[RetentionCategory.CONTACT]),
+        exists().where(Event.ends_at < guests, Registration.event_id == Event.id),
+        exists().where(
+            journal_entry.c.at < deleted,
+            journal_change.c.entry_id == journal_entry.c.id,
+            journal_change.c.table_name == Party.__tablename__,
+            journal_change.c.operation == "delete",
+        ),
+    )
+    return bool(session.scalar(select(or_(*old))))
+
+
+class PrivacyService(BaseService):
+    """Manage personal data; people are identified by the ``id`` of their ``DataSubjectRow``.
+
+    Code that the dashboard does not need is imported lazily.
+    """
+
+    requests = query_method(queries.load_data_requests)
+    retention_years = query_method(queries.load_retention_years)
+
+    def reminders(self) -> PrivacyReminders:
+        """Return the open requests and the number of people due for the yearly erasure review."""
+        with self._store.read() as unit:
+            return load_privacy_reminders(unit.session, self._today(unit))
+
+    def people(self) -> tuple[DataSubjectRow, ...]:
+        """Return every person in the database by name: members, contacts, guests, deleted records."""
+        from secretariat.features.privacy.queries.data_subjects import load_data_subjects
+
+        with self._store.read() as unit:
+            return load_data_subjects(unit.session, self._today(unit))
+
+    def expired_people(self, by: date | None = None) -> tuple[DataSubjectRow, ...]:
+        """Return the people whose retention ends before ``by`` (default today), earliest first."""
+        with self._store.read() as unit:
+            day = by or self._today(unit)
+        expired = (
+            (person.until, person) for person in self.people() if person.until is not None and person.until < day
+        )
+        return tuple(person for _until, person in sorted(expired, key=lambda pair: pair[0]))
+
+    def dossier(self, person_id: int) -> PersonalDataDossier:
+        """Return all data held on a person or organisation. Raises ``NotFoundError``."""
+        from secretariat.features.privacy.access_request import load_dossier
+        from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
+
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return load_dossier(unit.session, load_selected_subjects(unit.session, [person_id], today)[0], today)
+
+    def write_dossier(self, person_id: int, target: Path) -> None:
+        """Write all data held on a person as a PDF, or as JSON if the name ends in ``.json``.
+
+        Raises ``NotFoundError`` or ``PdfWriteError``.
+        """
+        from secretariat.features.privacy.access_request import export_dossier
+
+        with self._store.read() as unit:
+            export_dossier(unit.session, person_id, target, self._today(unit), self._store.person)
+
+    def plan_erasure(self, person_ids: Collection[int], progress: Progress | None = None) -> ErasurePlan:
+        """Preview what ``anonymise`` would erase and keep, or what blocks it. Raises ``NotFoundError``."""
+        from secretariat.features.privacy.erasure import preview_erasure
+
+        with self._store.read() as unit:
+            return preview_erasure(unit.session, person_ids, self._today(unit), progress or Progress())
+
+    def anonymise(
+        self, person_ids: Collection[int], *, with_documents: bool = False, progress: Progress | None = None
+    ) -> ErasureResult:
+        """Erase these people irreversibly and atomically from tables, files and history (GDPR-5).
+
+        Other parties' documents that name them are deleted only ``with_documents``. Raises ``NotFoundError`` or
+        ``ErasureBlockedError``.
+        """
+        from secretariat.features.privacy.erasure import anonymise
+
+        with self._store.write("") as unit:
+            names, traces = anonymise(unit, person_ids, self._today(unit), with_documents, progress or Progress())
+        return ErasureResult(names=names, traces=traces, is_wiped=self.wipe())
+
+    def wipe(self) -> bool:
+        """Wipe erased data from the database's free space; return False if it must be retried."""
+        from secretariat.db.secure_erase import wipe_file, wipe_server
+
+        file = self._store.file
+        return wipe_server(self._store.engine) if file is None else wipe_file(file)
+
+    def extend_retention(self, person_ids: Collection[int], reason: str = "") -> None:
+        """Keep these people's data for one year from today. Raises ``NotFoundError``."""
+        from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
+
+        with self._store.write("") as unit:
+            today = self._today(unit)
+            subjects, until = load_selected_subjects(unit.session, person_ids, today), years_after(today, 1)
+            if len(subjects) == 1:
+                unit.label(N_("{name} kept until {date}"), name=subjects[0].name, date=format_date(until))
+            else:
+                unit.label(N_("{count} people kept until {date}"), count=len(subjects), date=format_date(until))
+            for person in subjects:
+                identity = {"party_id": person.id} if person.id > 0 else {"name": person.name, "email": person.email}
+                unit.add(RetentionExtension(until=until, reason=collapse_spaces(reason), **identity))
+
+    def save_retention_years(self, command: SaveRetentionYears) -> None:
+        """Save the retention period of each category of people."""
+        with self._store.write(N_("Times of keeping changed")) as unit:
+            current = queries.load_retention_years(unit.session)
+            check_value_unchanged(command.over, current)
+            rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
+            for category, years in command.years.items():
+                if years is not None and years != current[category]:
+                    row = rows.get(category) or Retention(tie=category)
+                    row.years = years
+                    unit.add(row)
+
+    def save_request(self, command: SaveDataRequest) -> int:
+        """Add or update a GDPR request and return its id.
+
+        Raises ``ValidationError`` for a future date, or ``StaleRecordError``.
+        """
+        message = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
+        with self._store.write(message, name=command.name) as unit:
+            today, future_error = self._today(unit), UserError(N_("This day is still to come."))
+            days = {"received_on": command.received_on, "answered_on": command.answered_on}
+            if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
+                raise ValidationError(wrong)
+            party_id = command.person_id if (command.person_id or 0) > 0 else None
+            return unit.save(DataRequest, command.id, command, party_id=party_id).id
+
+    def remove_request(self, request_id: int) -> None:
+        """Delete a GDPR request entered by mistake."""
+        with self._store.write("") as unit:
+            row = unit.load(DataRequest, request_id)
+            unit.label(N_("Request of {name} removed"), name=row.name)
+            unit.delete(row)

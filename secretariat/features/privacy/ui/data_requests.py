@@ -1,0 +1,262 @@
+"""List and edit the requests that people make about their data."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _, get_choice_labels
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.routes import DataRequestsRoute, PersonalDataRoute, Route
+from secretariat.core.text_normalization import is_same_name
+from secretariat.features.privacy.commands import SaveDataRequest
+from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow
+from secretariat.features.privacy.rules import DataSubjectRight, compute_answer_deadline
+from secretariat.features.privacy.text import format_request_state
+from secretariat.features.privacy.ui.section_base import PrivacySection, fill_remaining_height
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class RequesterField(QLineEdit):
+    """Enter a known person, with completion, or any other name, since anybody may ask."""
+
+    def __init__(self, people: Sequence[DataSubjectRow]) -> None:
+        super().__init__()
+        self._people = {format_requester(person): person for person in people}
+        self.setCompleter(make_completer(list(self._people), self))
+
+    def find_matches(self) -> list[DataSubjectRow]:
+        """Return the people whose label or full name equals the typed text."""
+        text = self.text().strip()
+        chosen = self._people.get(text)
+        return [chosen] if chosen else [person for person in self._people.values() if is_same_name(text, person.name)]
+
+    def check(self, _text: object) -> tuple[str, str] | None:
+        """Return the (level, message) hint that shows which person was recognised."""
+        matches = self.find_matches()
+        if len(matches) > 1:
+            return "error", _("Several people answer to “{text}”: choose one in the list.", text=self.text().strip())
+        if matches:
+            return "ok", " · ".join(filter(None, (matches[0].standing, matches[0].organisation, matches[0].email)))
+        return "warning", _("The file knows nobody of this name: the request is noted all the same.")
+
+
+def format_requester(person: DataSubjectRow) -> str:
+    """Format a name with the e-mail or organisation that distinguishes it from namesakes."""
+    return " — ".join(filter(None, (person.name, person.email or person.organisation)))
+
+
+def open_data_request_dialog(
+    page: Any,
+    people: Sequence[DataSubjectRow],
+    *,
+    person: DataSubjectRow | None = None,
+    row: DataRequestRow | None = None,
+) -> FormDialog:
+    """Open a dialog to add a GDPR request by ``person`` or one of ``people``, or to edit ``row``."""
+    context = page.context
+    form = FormWidget()
+    privacy, requester_field = context.opened.privacy, RequesterField(people)
+
+    def build_deadline_hint(day: Any) -> tuple[str, str] | None:
+        last = compute_answer_deadline(day, is_extended=row is not None and form.value("is_extended")) if day else None
+        return ("ok", _("To answer by {date}", date=locale_formatting.format_date(last))) if last else None
+
+    if row is None:
+        form.add("name", _("Who asks"), requester_field, 6, required=True, check=requester_field.check)
+    form.add(
+        "kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if row is None else 7
+    )
+    received = DateEdit(DateTense.PAST, today=context.today)
+    form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
+    form.add(
+        "email",
+        _("Answer at"),
+        QLineEdit(),
+        7 if row is None else 5,
+        check=make_field_validator(check_email),
+        help=_("If not at the address that is known"),
+    )
+    form.add(
+        "identity",
+        _("How the identity was checked"),
+        QLineEdit(),
+        12 if row is None else 7,
+        help=_("For example: wrote from the usual address, showed a card"),
+    )
+    if row is not None:
+        form.add("answered_on", _("Answered on"), DateEdit(DateTense.PAST, today=context.today), 5)
+        form.add("answer", _("Answer given"), QLineEdit(), 7)
+        form.add("is_extended", _("More time"), QCheckBox(_("Was told that the answer takes two more months")))
+        form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
+
+    def build_command(values: dict[str, Any]) -> SaveDataRequest:
+        if row is not None:
+            return SaveDataRequest(id=row.id, version=row.version, person_id=row.person_id, name=row.name, **values)
+        requester = next(iter(requester_field.find_matches()), None)
+        if requester is not None:  # a person without a record is later matched by name and e-mail
+            values = values | {
+                "name": requester.name,
+                "email": values["email"] or (requester.email if requester.id < 0 else ""),
+            }
+        return SaveDataRequest(person_id=requester.id if requester else None, **values)
+
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("New request") if row is None else _("Request of {name}", name=row.name),
+        verb=_("Note the request") if row is None else _("Save"),
+        make=build_command,
+        send=privacy.save_request,
+        size=QSize(720, 400 if row is None else 500),
+        draft_name=f"data-request:{row.id}" if row else f"data-request:new:{person.id if person else ''}",
+    )
+    if row is not None:
+
+        def remove() -> None:
+            act(
+                context,
+                lambda _progress: privacy.remove_request(row.id),
+                on_done=dialog.finish,
+                on_refused=dialog.show_error,
+                owner=dialog,
+            )
+
+        dialog.footer.insertWidget(0, button(_("Noted by mistake"), "quiet", icon="trash", on=remove))
+    defaults = {"name": format_requester(person) if person else "", "received_on": context.today()}
+    dialog.begin({key: getattr(row, key) for key in form.fields} if row is not None else defaults)
+    form.validate("received_on")
+    return dialog
+
+
+class GdprRequestsSection(PrivacySection):
+    """List GDPR requests; ``wanted`` is the id to select once the list is loaded."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(
+            context,
+            _("Requests received"),
+            _(
+                "Anybody may ask for a copy of their data, or to have them corrected or erased. You have one month to "
+                "answer: the first page reminds you."
+            ),
+        )
+        self.wanted: int | None = None
+        self._people: tuple[DataSubjectRow, ...] | None = None
+        self.model = RowTableModel(self._build_columns())
+        self.view = RowTableView(self.model, row_height=46, lead=12, name=_("Requests received"))
+        fill_remaining_height(self.view)
+        self.view.activated_row.connect(lambda _row: self._show_person())
+        self.view.edit_requested.connect(lambda _row: self._edit())
+        self.empty = label(_("No request was noted yet."), "small")
+        self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self.body.add((self.view, 1), (self.empty, 1))
+        self.add = button(_("Note a request…"), icon="plus", on=self.new_request)
+        self.head.addWidget(self.hide_if_read_only(self.add))
+        self.edit = button(_("Note the answer…"), icon="edit", on=self._edit)
+        self.show_data_button = button(_("See all that is held"), "primary", on=self._show_person)
+        self.foot = self.add_footer(None, self.hide_if_read_only(self.edit), self.show_data_button)
+        self._show_rows(())
+
+    def load(self) -> None:
+        self.run_query(_load_data, self._show_data)
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, DataRequestsRoute):
+            self.wanted = route.request_id
+        super().go_to(route)
+
+    def take_focus(self) -> None:
+        (self.view if self.model.rows or self.is_read_only else self.add).setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def new_request(self) -> None:
+        """Open the dialog for a new request once the list of people is loaded."""
+        self._live.call_when_loaded(lambda: open_data_request_dialog(self, self._people or ()))
+
+    def _build_columns(self) -> tuple[TableColumn, ...]:
+        today = self.context.today
+        return (
+            TableColumn(
+                key="name",
+                title=lambda: _("Who asks"),
+                kind="two_lines",
+                width=240,
+                min_width=190,
+                stretch=4,
+                second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer))),
+            ),
+            TableColumn(
+                key="received_on",
+                title=lambda: _("Came on"),
+                value=lambda row: row.received_on,
+                width=110,
+                text=lambda row: locale_formatting.format_short_date(row.received_on),
+                min_width=100,
+            ),
+            TableColumn(
+                key="state",
+                title=lambda: _("State"),
+                kind="pill",
+                width=230,
+                min_width=220,
+                text=lambda row: format_request_state(row, today()),
+                sort=lambda row: (bool(row.answered_on), row.due_on),
+                tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
+                sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait",
+            ),
+        )
+
+    def _show_data(self, data: tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]) -> None:
+        is_first, (rows, self._people) = self._people is None, data
+        new_ids = [request.id for request in rows if request.id not in {listed.id for listed in self.model.rows}]
+        self._show_rows(rows)
+        if rows and (new_ids or self.view.current_row() is None):
+            self.view.select_id(self.wanted if self.wanted in new_ids else next(iter(new_ids), rows[0].id))
+        if is_first and self.add.hasFocus():
+            self.take_focus()
+
+    def _show_rows(self, rows: tuple[DataRequestRow, ...]) -> None:
+        self.model.replace(rows)
+        for part in (self.view, self.foot):
+            part.setVisible(bool(rows))
+        self.empty.setVisible(not rows)
+
+    def _edit(self) -> None:
+        if (row := self.view.select_action_row()) is not None and not self.is_read_only:
+            open_data_request_dialog(self, (), row=row).form.focus("answered_on")
+
+    def _show_person(self) -> None:
+        if (row := self.view.select_action_row()) is None:
+            return
+        namesakes = [person for person in self._people or () if is_same_name(row.name, person.name)]
+        namesakes = [person for person in namesakes if person.email == row.email.casefold()] or namesakes
+        if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
+            self.context.go_to(PersonalDataRoute(person_id))
+        elif namesakes:
+            self.show_hint(_("Several people bear this name: look for the right one under “One person”."))
+        else:
+            self.show_hint(
+                _("The file holds no record and no registration of this name: tell them, then note the answer.")
+            )
+
+
+def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]:
+    return app.privacy.requests(), app.privacy.people()

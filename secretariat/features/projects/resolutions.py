@@ -1,0 +1,101 @@
+"""Load and lock a project, keep its resolution in step with it, and record recusals from its vote (NET-35)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.voting.queries import find_recusal
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.models import Examination, Project
+from secretariat.features.projects.queries import load_conflicted_people, load_projects
+from secretariat.features.projects.rows import ProjectRow
+from secretariat.features.projects.rules import Opinion
+
+
+def recuse_conflicted_members(
+    unit: WriteUnit, project_id: int, vote: Resolution, only: Collection[int] | None = None
+) -> None:
+    """Recuse from a vote the committee members linked to the project, or ``only`` some of them."""
+    meeting = unit.get(Meeting, vote.meeting_id)
+    conflicts = load_conflicted_people(unit.session, unit.get(Project, project_id), meeting.held_on)
+    for person_id in sorted(
+        {seat.person_id for seat in load_meeting_mandates(unit.session, meeting)} & conflicts.keys()
+    ):
+        if (only is None or person_id in only) and find_recusal(unit.session, vote.id, person_id) is None:
+            unit.add(
+                Recusal(
+                    resolution_id=vote.id,
+                    party_id=person_id,
+                    reason=projects_text.format_conflict_reason(*conflicts[person_id]),
+                )
+            )
+
+
+class ProjectStageError(UserError):
+    """Raised when a project is not at the stage that an action requires."""
+
+
+def load_project(unit: ReadUnit, project_id: int) -> ProjectRow:
+    """Load one project. Raises ``NotFoundError``."""
+    unit.get(Project, project_id)
+    (row,) = load_projects(unit.session, project_id)
+    return row
+
+
+def lock_active_project(unit: WriteUnit, project_id: int, message: str) -> tuple[Project, ProjectRow]:
+    """Lock a project, label the action with ``message`` and its title; return its record and row.
+
+    Raises ``ProjectStageError`` if the project was ended.
+    """
+    unit.session.execute(select(Project.id).where(Project.id == project_id).with_for_update())
+    row = load_project(unit, project_id)
+    unit.label(message, title=row.title)
+    if row.stop is not None:
+        raise ProjectStageError(N_("“{title}” was ended: take it up again first."), title=row.title)
+    return unit.get(Project, project_id), row
+
+
+def check_project_undecided(row: ProjectRow) -> None:
+    """Raise ``ProjectStageError`` if the committee has voted an opinion other than adjournment."""
+    current = row.current_opinion
+    if current is not None and current.is_voted and not (current.is_given and current.opinion is Opinion.ADJOURNED):
+        raise ProjectStageError(
+            N_("The committee has given its opinion on “{title}”: for another call, present it again."), title=row.title
+        )
+
+
+def format_project_agenda_title(row: ProjectRow) -> str:
+    return _("Project “{title}”", title=row.title)
+
+
+def sync_project_resolution(unit: WriteUnit, project_id: int) -> None:
+    """Update a project's pending resolution from its data, and recuse conflicted members.
+
+    Until reasons are written, the opinion is the one that the scores suggest. A text amended in the meeting is kept.
+    """
+    unit.session.flush()
+    row = load_project(unit, project_id)
+    current = row.current_opinion
+    if current is None or current.state is not ResolutionState.PENDING:
+        return
+    examination, vote = unit.get(Examination, current.id), unit.get(Resolution, current.resolution_id)
+    if not current.is_amended:
+        examination.opinion = examination.opinion if examination.reasons else row.proposal
+        examination.text = vote.text = projects_text.format_opinion_resolution(
+            row, examination.opinion, examination.reasons, examination.advice
+        )
+        vote.title = format_project_agenda_title(row)
+        if vote.agenda_item_id is not None:
+            item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
+            item.title, item.presenter = vote.title, format_list([review.name for review in row.reviews])
+    recuse_conflicted_members(unit, project_id, vote)

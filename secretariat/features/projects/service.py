@@ -1,0 +1,715 @@
+"""Provide the service for labelled projects, from application to yearly follow-up."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.queries import load_association_detail, load_stationery
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rows import Enclosure, build_addressee
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.queries import load_agenda_records
+from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.service import add_meeting
+from secretariat.features.meetings.service.agenda_and_documents import (
+    check_agenda_not_fixed,
+    insert_agenda_item,
+    renumber_agenda_items,
+)
+from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
+from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.voting.queries import load_recusal_rows, load_resolutions
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_votes
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.rules import State
+from secretariat.features.projects import documents, queries
+from secretariat.features.projects import text as projects_text
+from secretariat.features.projects.commands import (
+    NameRapporteurs,
+    SaveFollowUp,
+    SaveLabelRules,
+    SaveProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
+    StopProject,
+    WriteOpinion,
+)
+from secretariat.features.projects.documents import ATTESTATION, ProjectLeadLetters, write_attestation
+from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
+from secretariat.features.projects.queries import (
+    find_last_committee_id,
+    load_conflicted_people,
+    load_open_committee_meetings,
+    load_projects,
+)
+from secretariat.features.projects.resolutions import (
+    ProjectStageError,
+    check_project_undecided,
+    format_project_agenda_title,
+    load_project,
+    lock_active_project,
+    sync_project_resolution,
+)
+from secretariat.features.projects.rows import OpinionRow, ProjectRow
+from secretariat.features.projects.rules import (
+    Opinion,
+    ProjectStage,
+    ProjectStopReason,
+    ScoringGrid,
+    format_label_number,
+)
+from secretariat.features.projects.text import NEWS, NOTIFICATION
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.sectioned_summary import write_summary
+
+_UNJUDGED = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+
+
+class ProjectLeadNotMemberError(UserError):
+    """Raised when the rules require the carrier to be an active member and it is not (NET-32)."""
+
+
+class ProjectsService(LetterServiceBase):
+    """Record applications, put them to the committee, notify its opinions and follow the projects up."""
+
+    projects = query_method(queries.load_projects)
+    rules = query_method(queries.load_label_rules)
+
+    def project(self, project_id: int) -> ProjectRow:
+        """Return one project. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return load_project(unit, project_id)
+
+    def save_rules(self, command: SaveLabelRules) -> None:
+        """Save the scoring grid and lead times; projects that already have marks keep their grid."""
+        with self._store.write(N_("Rules of the label changed")) as unit:
+            existing = queries.load_label_rules_record(unit.session)
+            floors = (command.labelled_from, command.reserves_from, command.adjourned_from)
+            grid = ScoringGrid(
+                criteria=tuple((collapse_spaces(name), weight) for name, weight in command.criteria if weight),
+                floors=tuple(int((threshold or 0) * 100) for threshold in floors),
+            )
+            unit.save(LabelRules, existing.id if existing else None, command, grid=grid.to_json())
+
+    def save_project(self, command: SaveProject) -> int:
+        """Add or update a project and return its id; a new one is received today by default.
+
+        Raises ``ValidationError`` if a change contradicts the vote or the certificate.
+        """
+        message = N_("Project “{title}” changed") if command.project_id else N_("Project “{title}” recorded")
+        with self._store.write(message, title=command.title) as unit:
+            assert command.carrier_id is not None
+            unit.get(Party, command.carrier_id)
+            _check_amounts(unit, command, "budget", "asked")
+            before = load_project(unit, command.project_id) if command.project_id else None
+            is_settled = before is not None and _check_settled_fields(before, command)
+            received_on = command.received_on or (before.received_on if before else self._today(unit))
+            project = unit.save(Project, command.project_id, command, received_on=received_on)
+            _sync_partners(unit, project, command.partners, is_settled=is_settled)
+            conflicts = load_conflicted_people(unit.session, project, self._today(unit))
+            if before is not None:
+                _check_reviewer_conflicts(before, conflicts)
+            if command.follows_id is not None and load_project(unit, command.follows_id).adjournment:
+                old = unit.get(Project, command.follows_id)
+                old.stop, old.stopped_on, old.stop_reason = (
+                    ProjectStopReason.SUPERSEDED,
+                    self._today(unit),
+                    command.call_title,
+                )
+            sync_project_resolution(unit, project.id)
+            return project.id
+
+    def admit(self, project_id: int) -> None:
+        """Mark a project's application as admissible today. Raises ``ProjectLeadNotMemberError``."""
+        with self._store.write("") as unit:
+            project, row = lock_active_project(unit, project_id, N_("Project “{title}” is admissible"))
+            if row.admitted_on is not None:
+                raise ProjectStageError(N_("“{title}” was found admissible already."), title=row.title)
+            state = unit.session.scalar(
+                select_current_memberships(Membership.state).where(Membership.party_id == project.carrier_id)
+            )
+            if state is not State.ACTIVE and queries.load_label_rules(unit.session).members_only:
+                raise ProjectLeadNotMemberError(
+                    N_("{name} is not an active member: admit it first, or change the rules of the label."),
+                    name=row.carrier,
+                )
+            project.admitted_on = self._today(unit)
+
+    def name_rapporteurs(self, command: NameRapporteurs) -> None:
+        """Appoint the two reviewers, rejecting anybody linked to the carrier or a partner (NET-35)."""
+        with self._store.write("") as unit:
+            project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs of “{title}” named"))
+            check_project_undecided(row)
+            if row.admitted_on is None:
+                raise ProjectStageError(N_("Say first whether the file of “{title}” is admissible."), title=row.title)
+            check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
+            reviewer_ids = {"first_id": command.first_id or 0, "second_id": command.second_id or 0}
+            conflicts = load_conflicted_people(unit.session, project, self._today(unit))
+            errors = {
+                key: UserError(
+                    N_("{name} belongs to {firm}, which is in the project: choose somebody else."),
+                    name=unit.get(Party, person_id).name,
+                    firm=conflicts[person_id][0],
+                )
+                for key, person_id in reviewer_ids.items()
+                if person_id in conflicts
+            }
+            if errors:
+                raise ValidationError(errors)
+            kept_reviews = {
+                review.person_id: review.id for review in row.reviews if review.person_id in reviewer_ids.values()
+            }
+            for review in row.reviews:
+                if review.id not in kept_reviews.values():
+                    unit.delete(unit.get(Review, review.id))
+            for person_id in reviewer_ids.values():
+                if person_id not in kept_reviews:
+                    unit.add(Review(project_id=project.id, person_id=unit.get(Party, person_id).id))
+            if not any(review.marks for review in row.reviews if review.id in kept_reviews.values()):
+                project.grid = None
+            sync_project_resolution(unit, project.id)
+
+    def give_marks(self, command: SaveReviewScores) -> None:
+        """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
+        with self._store.write("") as unit:
+            project_id = unit.get(Review, command.review_id).project_id
+            project, row = lock_active_project(unit, project_id, N_("Marks of “{title}” recorded"))
+            check_project_undecided(row)
+            if len(command.marks) != len(row.grid.criteria):
+                raise ProjectStageError(
+                    N_("The grid has {count} criteria: give one mark for each."), count=len(row.grid.criteria)
+                )
+            project.grid = row.grid.to_json()
+            unit.save(Review, command.review_id, command, marks=list(command.marks))
+            sync_project_resolution(unit, project_id)
+
+    def save_follow_up(self, command: SaveFollowUp) -> int:
+        """Add or correct a labelled project's progress report and funding; return the report's id."""
+        with self._store.write("") as unit:
+            project, row = lock_active_project(unit, command.project_id, N_("News of “{title}” recorded"))
+            if row.label is None:
+                raise ProjectStageError(
+                    N_("“{title}” is not labelled: there is nothing to follow up."), title=row.title
+                )
+            _check_amounts(unit, command, "aid")
+            if command.aid is not None and project.budget is not None and command.aid > project.budget:
+                raise ValidationError(
+                    {"aid": UserError(N_("The aid is more than the project costs: check the two amounts."))}
+                )
+            error = UserError(
+                N_("Give a day between the opinion of {date} and today."), date=format_date(row.label.given_on)
+            )
+            days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)
+            if errors := {key: error for key, day in days.items() if day and not row.label.given_on <= day <= today}:
+                raise ValidationError(errors)
+            check_value_unchanged(command.over, (project.aid, project.aid_on))
+            project.aid, project.aid_on = command.aid, command.aid_on
+            return unit.save(FollowUp, command.follow_up_id, command).id
+
+    def remove_follow_up(self, follow_up_id: int, version: int | None = None) -> None:
+        """Delete a progress report; deleting the only one also clears the project's funding."""
+        with self._store.write("") as unit:
+            follow_up = unit.load(FollowUp, follow_up_id, version)
+            project, row = lock_active_project(unit, follow_up.project_id, N_("News of “{title}” removed"))
+            if len(row.follow_ups) == 1:
+                project.aid = project.aid_on = None
+            unit.delete(follow_up)
+
+    def stop(self, command: StopProject) -> None:
+        """End a project as inadmissible, withdrawn by its carrier, or stripped of its label."""
+        with self._store.write("") as unit:
+            project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” ended"))
+            if row.stage is ProjectStage.SCHEDULED:
+                raise ProjectStageError(N_("“{title}” is on an agenda: take it off first."), title=row.title)
+            if row.label is None:
+                check_project_undecided(row)
+            if (command.stop is ProjectStopReason.WITHDRAWN) != (row.label is not None):
+                error = UserError(N_("A label is withdrawn from a labelled project, and from no other: choose again."))
+                raise ValidationError({"stop": error})
+            project.stop, project.stop_reason = command.stop, command.reason.strip()
+            project.stopped_on = command.on or self._today(unit)
+
+    def resume(self, project_id: int) -> None:
+        """Reopen a project that was ended."""
+        with self._store.write("") as unit:
+            project = unit.get(Project, project_id)
+            unit.label(N_("Project “{title}” taken up again"), title=project.title)
+            if project.stop is None:
+                raise ProjectStageError(N_("“{title}” was not ended."), title=project.title)
+            project.stop, project.stopped_on, project.stop_reason = None, None, ""
+
+    def remove(self, project_id: int, version: int | None = None) -> None:
+        """Delete a project entered by mistake. Raises ``ProjectStageError`` if it was put on an agenda."""
+        with self._store.write("") as unit:
+            project = unit.load(Project, project_id, version)
+            unit.label(N_("Project “{title}” removed"), title=project.title)
+            if load_project(unit, project_id).opinions:
+                raise ProjectStageError(
+                    N_("“{title}” was put to a committee: it is kept. Take it off the agenda, or end it."),
+                    title=project.title,
+                )
+            for kind in (ProjectPartner, Review, Examination, FollowUp):
+                for record in load_records_by(unit.session, kind.project_id, project_id):
+                    unit.delete(record)
+            unit.delete(project)
+
+    # Committee
+
+    open_meetings = query_method(load_open_committee_meetings)
+    last_committee = query_method(find_last_committee_id)
+
+    def schedule(self, command: ScheduleProjectReview) -> int:
+        """Put a project and its resolution on an agenda, with recusals; return the meeting id.
+
+        A new meeting without ``body_id`` belongs to the labelling committee, which is created if missing.
+        """
+        with self._store.write("") as unit:
+            _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
+            check_project_undecided(row)
+            if row.admitted_on is None:
+                raise ProjectStageError(N_("Say first whether the file of “{title}” is admissible."), title=row.title)
+            if row.current_opinion is not None and row.current_opinion.is_awaited:
+                raise ProjectStageError(N_("“{title}” is on an agenda: take it off first."), title=row.title)
+            meeting = _get_or_create_meeting(unit, command)
+            if meeting.held_on > row.closes_on:
+                error = UserError(
+                    N_(
+                        "The call closes on {date}, before this meeting: choose an earlier one, or correct the closing"
+                        " day."
+                    ),
+                    date=format_date(row.closes_on),
+                )
+                raise ValidationError({"meeting_id" if command.meeting_id else "held_on": error})
+            _add_examination(unit, row, meeting)
+            sync_project_resolution(unit, row.id)
+            return meeting.id
+
+    def unschedule(self, project_id: int) -> None:
+        """Take a project off its agenda; once voting has begun, its resolution stays as withdrawn."""
+        with self._store.write("") as unit:
+            _project, row = lock_active_project(unit, project_id, N_("Project “{title}” taken off the agenda"))
+            current = _require_awaited_opinion(row)
+            if current.state is not ResolutionState.PENDING:
+                raise ProjectStageError(
+                    N_("The committee has voted on “{title}”: put another opinion to it."), title=row.title
+                )
+            meeting, vote = unit.get(Meeting, current.meeting_id), unit.get(Resolution, current.resolution_id)
+            check_meeting_editable(meeting)
+            unvoted_states = (ResolutionState.PENDING, ResolutionState.WITHDRAWN)
+            is_begun = any(
+                resolution.state not in unvoted_states for resolution in load_resolutions(unit.session, meeting.id)
+            )
+            if is_begun or vote.agenda_item_id is None or meeting.first_meeting_id is not None:
+                vote.state = ResolutionState.WITHDRAWN
+                return
+            item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
+            unit.delete(unit.get(Examination, current.id))
+            delete_votes(unit, meeting.id, item.id)
+            unit.delete(item)
+            renumber_agenda_items(load_agenda_records(unit.session, meeting.id))
+
+    def write_opinion(self, command: WriteOpinion) -> None:
+        """Write the opinion to put to the vote, or a new one after a rejection.
+
+        Until it is notified, an adopted opinion can get its missing reasons or advice; its verdict can be set only if
+        the resolution leaves it unclear.
+        """
+        with self._store.write("") as unit:
+            _project, row = lock_active_project(unit, command.project_id, N_("Opinion on “{title}” written"))
+            current = (
+                row.current_opinion
+                if row.current_opinion is not None and row.current_opinion.is_voted
+                else _require_awaited_opinion(row)
+            )
+            reasons, advice = command.reasons.strip(), command.advice.strip()
+            examination = unit.load(Examination, current.id, command.version)
+            if current.is_voted:
+                _check_matches_vote(current, command)
+                examination.text = current.voted_text
+            else:
+                meeting = unit.get(Meeting, current.meeting_id)
+                check_meeting_editable(meeting)
+                if current.state is ResolutionState.REJECTED:
+                    examination = _add_examination(unit, row, meeting)
+                    for recusal in load_recusal_rows(unit.session, current.resolution_id):
+                        unit.add(
+                            Recusal(
+                                resolution_id=examination.resolution_id,
+                                party_id=recusal.party_id,
+                                reason=recusal.reason,
+                            )
+                        )
+                text = projects_text.format_opinion_resolution(row, command.opinion, reasons, advice)
+                examination.text = unit.get(Resolution, examination.resolution_id).text = text
+            examination.opinion, examination.reasons, examination.advice = command.opinion, reasons, advice
+            sync_project_resolution(unit, row.id)
+
+    def issue_attestations(self, meeting_id: int) -> tuple[str, ...]:
+        """Assign numbers to the certificates of the labels that a meeting awarded, in voting order.
+
+        Returns the numbers, which are never reused, even after undo (NET-36). Raises ``ProjectStageError`` if there is
+        none to issue.
+        """
+        with self._store.write("") as unit:
+            unit.session.execute(select(Meeting.id).where(Meeting.id == meeting_id).with_for_update())
+            projects = load_projects(unit.session)
+            unnumbered = [project.label for project in projects if project.label and project.awaits_number(meeting_id)]
+            if not unnumbered:
+                raise ProjectStageError(N_("No project of this meeting waits for its attestation."))
+            today, numbers = self._today(unit), []
+            for opinion in sorted(unnumbered, key=lambda label: unit.get(Resolution, label.resolution_id).number):
+                numbers.append(_assign_label_number(unit, opinion, today))
+            if len(numbers) == 1:
+                unit.label(N_("Attestation {number} issued"), number=numbers[0])
+            else:
+                unit.label(N_("Attestations {first} to {last} issued"), first=numbers[0], last=numbers[-1])
+            return tuple(numbers)
+
+    # Letters and papers
+
+    def build_notifications(self, meeting_id: int, project_id: int | None = None) -> ProjectLeadLetters:
+        """Build the letters notifying carriers of a meeting's opinions, with label certificates.
+
+        A carrier of several projects gets one letter at a time: for ``project_id``, else for one not yet notified.
+        """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            projects = [
+                project
+                for project in load_projects(unit.session)
+                if project.stop is None
+                and project.current_opinion
+                and project.current_opinion.meeting_id == meeting_id
+                and project.current_opinion.is_voted
+            ]
+            letters = self._build_letters(unit, NOTIFICATION, projects, _assess_notification, project_id)
+            has_label = any(project.label for project in projects)
+            attestations = (Enclosure(key=ATTESTATION, label=_("Attestation of the label")),) if has_label else ()
+            subtitle = _("{meeting} of {date}", meeting=meeting.title, date=format_date(meeting.held_on))
+            return replace(
+                letters,
+                subtitle=subtitle,
+                called=f"{letters.title} · {subtitle}",
+                enclosures=(*letters.enclosures, *attestations),
+            )
+
+    def build_news_requests(self, project_id: int | None = None) -> ProjectLeadLetters:
+        """Build the yearly requests for progress reports due within a month, or for one project."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            projects = [
+                project
+                for project in load_projects(unit.session, project_id)
+                if project.follow_up_on is not None
+                and (project_id or project.follow_up_on <= today + _NEWS_REQUEST_LEAD)
+            ]
+            return self._build_letters(unit, NEWS, projects, _assess_news_request, project_id)
+
+    def print_attestation(self, project_id: int, target: Target) -> None:
+        """Write the one-page certificate of a project's label as a PDF.
+
+        Raises ``ProjectStageError`` unless the label is numbered and still valid.
+        """
+        with self._store.read() as unit:
+            row = load_project(unit, project_id)
+            if row.label is None or not row.label.number or row.stop is not None:
+                raise ProjectStageError(
+                    N_("“{title}” has no attestation: it comes with the notification of a label."), title=row.title
+                )
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+        write_attestation(target, documents.build_label_attestation(letter_stationery, row))
+
+    def print_grid(self, project_id: int, target: Target) -> int:
+        """Write the committee's score sheet as a PDF, missing marks blank; return the page count."""
+        with self._store.read() as unit:
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+            row = load_project(unit, project_id)
+        return write_summary(target, documents.build_score_document(letter_stationery, row))
+
+    def print_undertaking(self, meeting_id: int, target: Target) -> int:
+        """Write the confidentiality form that a committee signs (NET-35); return the page count."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
+            all_projects, seats = load_projects(unit.session), load_meeting_mandates(unit.session, meeting)
+            projects = [
+                project
+                for project in all_projects
+                if meeting_id in (opinion.meeting_id for opinion in project.opinions)
+            ]
+            document = documents.build_confidentiality_undertaking(
+                letter_stationery, meeting.title, meeting.held_on, projects, seats
+            )
+        return write_summary(target, document)
+
+    def _build_letters(
+        self,
+        unit: ReadUnit,
+        kind: TemplateType,
+        projects: Sequence[ProjectRow],
+        assess: Callable[[ProjectRow], LetterEligibility],
+        first_id: int | None,
+    ) -> ProjectLeadLetters:
+        order = sorted(projects, key=lambda project: (project.id == first_id, assess(project)[1] is None))
+        by_carrier = {project.carrier_id: project for project in order}
+        recipients = load_addressees(unit.session, self._today(unit), party_ids=by_carrier)
+        letter_addressees = []
+        for party_id, reader in recipients.items():
+            reference, skip_reason, is_possible = assess(by_carrier[party_id])
+            recipient = build_addressee(reader, detail=by_carrier[party_id].title, exclusion_reason=skip_reason)
+            letter_addressees.append(
+                replace(recipient, document_number=reference, may_be_included=recipient.may_be_included and is_possible)
+            )
+        return ProjectLeadLetters(
+            **self._load_letter_fields(unit, kind, recipients.values(), attach_letter=kind is NOTIFICATION),
+            title=_(kind.label),
+            called=_(kind.label),
+            about_table=Project.__tablename__,
+            detail_title=_("Project"),
+            projects=by_carrier,
+            addressees=tuple(sorted(letter_addressees, key=lambda entry: entry.sort_key)),
+        )
+
+
+def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
+    """Reject changes to voted or certified fields, and return whether the project is settled.
+
+    The letter and certificate must match the minutes. A project may be reworked once its adjournment is notified.
+    """
+    current = before.current_opinion
+    if current is None or current.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
+        return False
+    changed = {key for key in Project.list_announced_columns() if getattr(before, key) != getattr(command, key)}
+    if set(map(name_key, before.partners)) != set(map(name_key, command.partners)):
+        changed.add("partners")
+    if current.is_label and current.number:
+        error = UserError(
+            N_("Attestation {number} says this: it no longer changes. For another call, present the project again."),
+            number=current.number,
+        )
+    elif current.opinion is Opinion.ADJOURNED and current.is_written:
+        return False
+    else:
+        error = UserError(N_("The committee voted on this: to change it, present the project again."))
+        amended = (
+            key for key in ("title", "call_title") if name_key(getattr(before, key)) not in name_key(current.voted_text)
+        )
+        changed -= {"closes_on", *amended}
+    if changed:
+        raise ValidationError(dict.fromkeys(sorted(changed), error))
+    return True
+
+
+def _check_reviewer_conflicts(before: ProjectRow, conflicts: dict[int, tuple[str, bool]]) -> None:
+    """Check that no reviewer's organisation joins a project that is still to be judged."""
+    for review in before.reviews if before.stage in _UNJUDGED else ():
+        firm, carries = conflicts.get(review.person_id, (before.carrier, True))
+        if firm not in (before.carrier, *before.partners):
+            message = N_("{name} is a rapporteur and belongs to {firm}: name another one first.")
+            raise ValidationError(
+                {"carrier_id" if carries else "partners": UserError(message, name=review.name, firm=firm)}
+            )
+
+
+def _check_amounts(unit: WriteUnit, command: object, *names: str) -> None:
+    money = get_currency(load_association_detail(unit.session).currency)
+    for name in names:
+        try:
+            if (amount := getattr(command, name)) is not None:
+                check_amount(amount, money)
+        except UserError as error:
+            raise ValidationError({name: error}) from error
+
+
+def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *, is_settled: bool) -> None:
+    """Save a project's partners, linking each name that matches exactly one member.
+
+    Free-text names may be respelt until the project is settled.
+    """
+    typed = {name_key(name): collapse_spaces(name) for name in names if name.strip()}
+    is_changed = False
+    for partner in load_records_by(unit.session, ProjectPartner.project_id, project.id):
+        name = unit.get(Party, partner.party_id).name if partner.party_id else partner.name
+        if (spelt := typed.pop(name_key(name), None)) is None or partner.party_id == project.carrier_id:
+            unit.delete(partner)
+            is_changed = True
+        elif spelt != name and not (partner.party_id or is_settled):
+            partner.name, is_changed = spelt, True
+    ids_by_name = defaultdict(list)
+    query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
+    for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
+        ids_by_name[name_key(name)].append(party_id)
+    for key, name in typed.items():
+        matched_id = ids_by_name[key][0] if len(ids_by_name[key]) == 1 else None
+        if matched_id != project.carrier_id:
+            unit.add(ProjectPartner(project_id=project.id, party_id=matched_id, name="" if matched_id else name))
+            is_changed = True
+    if is_changed:
+        unit.touch(project)
+
+
+def _assign_label_number(unit: WriteUnit, opinion: OpinionRow, today: date) -> str:
+    examination, year = unit.get(Examination, opinion.id), opinion.given_on.year
+    number = format_label_number(year, unit.take_number(f"label-{year}"))
+    examination.number, examination.issued_on = number, today
+    return number
+
+
+def _require_awaited_opinion(row: ProjectRow) -> OpinionRow:
+    current = row.current_opinion
+    if current is None or not current.is_awaited:
+        raise ProjectStageError(N_("“{title}” is on no agenda: choose its committee first."), title=row.title)
+    if current.state is ResolutionState.OPEN:
+        raise ProjectStageError(N_("The vote on “{title}” is open: proclaim its result first."), title=row.title)
+    return current
+
+
+def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
+    if adopted.is_given and adopted.is_written:
+        raise ProjectStageError(N_("The opinion on “{title}” was notified: it no longer changes."), title=adopted.title)
+    if adopted.is_given and command.opinion is not adopted.opinion:
+        error = UserError(
+            N_("The committee voted “{opinion}”: only another vote changes that."),
+            opinion=_(adopted.opinion.label) if adopted.opinion else "",
+        )
+        raise ValidationError({"opinion": error})
+    voted = projects_text.get_adopted_parts(adopted)
+    if changed_keys := [key for key, text in voted.items() if getattr(command, key).split() != text.split()]:
+        raise ValidationError(
+            dict.fromkeys(changed_keys, UserError(N_("The committee voted this text: it no longer changes.")))
+        )
+
+
+def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> Meeting:
+    """Return the chosen meeting, or create one at the committee's last venue or the head office."""
+    if command.meeting_id is not None:
+        meeting = unit.get(Meeting, command.meeting_id)
+        check_meeting_editable(meeting)
+        body = unit.get(Committee, meeting.body_id)
+    elif command.body_id is not None:
+        body = unit.get(Committee, command.body_id)
+    else:
+        name = _("Labelling committee")
+        existing = unit.session.scalar(select(Committee).where(Committee.name == name))
+        body = existing or unit.add(Committee(kind=CommitteeKind.COMMITTEE, name=name, is_by_admission=True))
+    if body.kind not in JOINABLE_KINDS:
+        raise ProjectStageError(
+            N_("Projects are examined by a commission or a committee: choose one of their meetings.")
+        )
+    if command.meeting_id is not None:
+        return meeting
+    for planned in load_open_committee_meetings(unit.session):
+        if (planned.body_id, planned.held_on) == (body.id, command.held_on) and (
+            unit.get(Meeting, planned.id).starts == command.starts
+        ):
+            error = UserError(
+                N_("“{title}” sits at that hour already: choose this meeting above, or another day."),
+                title=planned.title,
+            )
+            raise ValidationError({"held_on": error})
+    last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
+    venue = last or load_association_detail(unit.session)
+    meeting_command = SaveMeeting(
+        kind=MeetingKind.COMMISSION,
+        held_on=command.held_on,
+        starts=command.starts,
+        room=last.room if last else "",
+        street=venue.street,
+        postcode=venue.postcode,
+        city=venue.city,
+    )
+    return add_meeting(unit, meeting_command, title=body.name, body_id=body.id)
+
+
+def _add_examination(unit: WriteUnit, row: ProjectRow, meeting: Meeting) -> Examination:
+    """Add an examination, reusing the agenda item and resolution that a reconvened meeting has."""
+    about = f"project:{row.id}"
+    item = next(
+        (agenda_item for agenda_item in load_agenda_records(unit.session, meeting.id) if agenda_item.about == about),
+        None,
+    )
+    if item is None:
+        check_agenda_not_fixed(meeting)
+        item = MeetingAgendaItem(title=format_project_agenda_title(row), ballot=Ballot.OPEN, about=about)
+        insert_agenda_item(unit, meeting, item)
+    votes = (
+        resolution for resolution in load_resolutions(unit.session, meeting.id) if resolution.agenda_item_id == item.id
+    )
+    vote = next((resolution for resolution in votes if resolution.state is ResolutionState.PENDING), None)
+    vote = vote or add_resolution(unit, meeting, item.id, item.title)
+    examination = Examination(project_id=row.id, resolution_id=vote.id, text=vote.text)
+    # reuse the opinion drafted for a vote that never took place
+    if row.opinions and not (last := row.opinions[-1]).figures:
+        examination.opinion, examination.reasons, examination.advice = last.opinion, last.reasons, last.advice
+    return unit.add(examination)
+
+
+_NEWS_REQUEST_LEAD = timedelta(days=30)
+LetterEligibility = tuple[str, Reason | None, bool]
+"""Tuple of (outbox reference, reason to skip the letter or None, whether it may still be sent)."""
+
+
+def is_project_letter_stale(message: PendingMessage) -> bool:
+    """Return whether a queued letter concerns a project that has since ended or lost its label."""
+    session = message.session
+    ended = session.scalars(
+        select(Project.id).where(Project.carrier_id.in_(message.party_ids), Project.stop.is_not(None))
+    )
+    rows = [row for project_id in ended.all() for row in load_projects(session, project_id)]
+    references = [
+        reference
+        for row in rows
+        if row.current_opinion
+        for reference in (row.current_opinion.reference, row.news_reference)
+    ]
+    query = select(Message.id).where(Message.mailing_id == message.mailing.id, Message.paper.in_(references))
+    return session.scalar(query.limit(1)) is not None
+
+
+def _assess_notification(project: ProjectRow) -> LetterEligibility:
+    opinion = project.current_opinion
+    assert opinion is not None
+    if not opinion.is_complete:
+        return opinion.reference, (N_("has an opinion to complete on the page of its project"), {}), False
+    if opinion.is_label and not opinion.number:
+        return opinion.reference, (N_("has no attestation yet: click “Notify” on the page of its project"), {}), False
+    return opinion.reference, _build_already_sent_reason(opinion.notified_on) if opinion.is_written else None, True
+
+
+def _build_already_sent_reason(sent_on: date | None) -> Reason:
+    if sent_on is None:
+        return N_("has one still to leave"), {}
+    return N_("was sent it on {date}"), {"date": format_date(sent_on)}
+
+
+def _assess_news_request(project: ProjectRow) -> LetterEligibility:
+    return (
+        project.news_reference,
+        _build_already_sent_reason(project.asked_on) if project.has_news_request else None,
+        True,
+    )

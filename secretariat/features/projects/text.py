@@ -1,0 +1,172 @@
+"""Word the states, opinions and resolutions of projects, and the default letters to their leads."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_number
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import MergeField, TemplateType
+from secretariat.features.projects.rows import OpinionRow, ProjectRow
+from secretariat.features.projects.rules import Opinion, ProjectStage, truncate_score
+
+
+def _build_personal_field(label: str, if_so: str = "", if_not: str = "") -> MergeField:
+    return MergeField(label=label, is_personal=True, if_so=if_so, if_not=if_not)
+
+
+_FIELDS = add_common_fields(
+    {
+        "project": _build_personal_field(N_("Title of the project")),
+        "project_call": _build_personal_field(N_("Call that it answers")),
+        "project_closing": _build_personal_field(N_("Closing day of the call")),
+        "committee_day": _build_personal_field(N_("Day of the committee")),
+        "opinion": _build_personal_field(N_("Opinion of the committee")),
+        "opinion_reasons": _build_personal_field(N_("Reasons of the opinion")),
+        "opinion_advice": _build_personal_field(
+            N_("Reserves or advice"), N_("the committee has reserves or advice"), N_("the committee adds nothing")
+        ),
+        "label_number": _build_personal_field(
+            N_("Number of the attestation"), N_("the project is labelled"), N_("it is not labelled")
+        ),
+        "has_reserves": _build_personal_field("", N_("the label has reserves"), N_("there are no reserves")),
+        "is_adjourned": _build_personal_field("", N_("the project is adjourned"), N_("the project is not adjourned")),
+    }
+)
+
+NOTIFICATION = TemplateType(
+    name="project_opinion",
+    label=N_("Notification of the opinion"),
+    fields=_FIELDS,
+    required_fields=(("project",), ("opinion",)),
+)
+NEWS = TemplateType(name="project_news", label=N_("Request for news"), fields=_FIELDS, required_fields=(("project",),))
+TEMPLATES = (NOTIFICATION, NEWS)
+
+_DECISION_SENTENCES = {
+    Opinion.LABELLED: N_("The committee labels the project “{title}”, carried by {carrier}, for the call “{call}”."),
+    Opinion.RESERVES: N_(
+        "The committee labels with reserves the project “{title}”, carried by {carrier}, for the call “{call}”."
+    ),
+    Opinion.ADJOURNED: N_(
+        "The committee adjourns the project “{title}”, carried by {carrier}, presented for the call “{call}”."
+    ),
+    Opinion.REFUSED: N_(
+        "The committee refuses the label to the project “{title}”, carried by {carrier}, for the call “{call}”."
+    ),
+    None: N_("The committee examines the project “{title}”, carried by {carrier}, for the call “{call}”."),
+}
+
+
+def format_score(score: Fraction) -> str:
+    """Format a score with two decimals: « 3,60 »."""
+    cut = truncate_score(score)
+    decimal_separator = format_number(truncate_score(Fraction(1, 2)))[1]
+    return f"{cut:.2f}".replace(".", decimal_separator)
+
+
+def format_score_out_of_five(score: Fraction) -> str:
+    """Format a score with its scale: « 3,60 / 5 »."""
+    return f"{format_score(score)}{NO_BREAK}/{NO_BREAK}5"
+
+
+def get_advice_title(opinion: Opinion | None) -> str:
+    """Return the heading of an opinion's advice: « Reserves » or « What to improve »."""
+    return _("Reserves") if opinion is Opinion.RESERVES else _("What to improve")
+
+
+def format_opinion_resolution(project: ProjectRow, opinion: Opinion | None, reasons: str, advice: str) -> str:
+    """Build the resolution on a project: a paragraph each for decision, reasons and advice."""
+    paragraphs = [
+        _(_DECISION_SENTENCES[opinion], title=project.title, carrier=project.carrier, call=project.call_title)
+    ]
+    for title, text in ((_("Reasons"), reasons), (get_advice_title(opinion), advice)):
+        if text:
+            paragraphs.append(_("{title}: {text}", title=title, text=text))
+    return "\n\n".join(paragraphs)
+
+
+def parse_opinion_resolution(text: str) -> dict[str, str]:
+    """Extract ``reasons`` and ``advice`` from a resolution's text; missing parts are empty."""
+    titles = {_("Reasons"): "reasons", **{get_advice_title(opinion): "advice" for opinion in (Opinion.RESERVES, None)}}
+    sections: dict[str, list[str]] = {"reasons": [], "advice": []}
+    lines: list[str] = []
+    for line in text.splitlines():
+        title, colon, rest = line.partition(":")
+        if colon and title.strip() in titles:
+            lines, line = sections[titles[title.strip()]], rest.strip()
+        lines.append(line)
+    return {key: "\n".join(section_lines).strip() for key, section_lines in sections.items()}
+
+
+def get_adopted_parts(opinion: OpinionRow) -> dict[str, str]:
+    """Return the non-empty ``reasons`` and ``advice`` of the adopted text; empty before adoption."""
+    parts = parse_opinion_resolution(opinion.voted_text) if opinion.is_voted else {}
+    return {key: text for key, text in parts.items() if text}
+
+
+def format_conflict_reason(name: str, is_carrier: bool) -> str:
+    """Format the reason for a recusal: a link with the project's carrier or a partner."""
+    if is_carrier:
+        return _("tie with {name}, carrier of the project", name=name)
+    return _("tie with {name}, partner of the project", name=name)
+
+
+def format_opinion_vote(opinion: OpinionRow) -> str:
+    """Format the vote on an opinion (« 3 pour, 2 contre »); empty before the vote."""
+    if opinion.figures is None:
+        return ""
+    tally = opinion.figures.tally
+    text = _("{yes} for, {no} against", yes=tally.for_count, no=tally.against_count)
+    count = tally.abstention_count
+    return ", ".join((text, ngettext("{count} abstention", "{count} abstentions", count))) if count else text
+
+
+def format_project_state(project: ProjectRow) -> str:
+    """Return a short label for a project's current state."""
+    stage, current = project.stage, project.current_opinion
+    if project.stop is not None:
+        return _(project.stop.label)
+    if stage is ProjectStage.TO_NOTIFY and current is not None and current.is_written:
+        return _("Opinion still to leave")
+    if stage is ProjectStage.CLOSED and project.follow_ups:
+        return _(project.follow_ups[-1].advance.label)
+    if (
+        stage in (ProjectStage.READY, ProjectStage.FOLLOWED, ProjectStage.CLOSED)
+        and current is not None
+        and current.opinion is not None
+    ):
+        return _(current.opinion.label)
+    return _("Rapporteurs to name") if stage is ProjectStage.REVIEW and not project.reviews else _(stage.label)
+
+
+def format_project_call(project: ProjectRow) -> str:
+    """Format the call for projects and its deadline: « Innovation 2027, clôture le 15 juin 2027 »."""
+    return _("{call}, closing on {date}", call=project.call_title, date=format_date(project.closes_on))
+
+
+def format_grid_proposal(project: ProjectRow) -> str:
+    """Explain the opinion that the scores suggest, or that marks are awaited, with the thresholds."""
+    first, second, third = (format_score(Fraction(threshold, 100)) for threshold in project.grid.floors)
+    thresholds_text = _(
+        "Label from {first}, with reserves from {second}, adjourned from {third}.",
+        first=first,
+        second=second,
+        third=third,
+    )
+    if project.note is None or project.proposal is None:
+        text = _("Each rapporteur marks each criterion from 0 to 5.")
+    else:
+        text = _(
+            "Mean {note}: the grid proposes “{opinion}”, the committee decides.",
+            note=format_score_out_of_five(project.note),
+            opinion=_(project.proposal.label),
+        )
+    return f"{text} {thresholds_text}"
+
+
+def format_recusal(recused: tuple[str, str]) -> str:
+    """Format a (name, reason) recusal: « Léa Guérin (lien avec Alizé, porteur du projet) »."""
+    name, reason = recused
+    return f"{name} ({reason})" if reason else name

@@ -1,0 +1,475 @@
+"""Compute all figures of a period, each with its value in the comparison period (domain 10.1)."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from datetime import date, datetime, time
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_month_year
+from secretariat.core.text_normalization import name_key, normalize
+from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.events.rules import EventKind
+from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.members.models import Category, CompetenceDomain, Headcount, Party, PartyDomain
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.reports.hookspecs import REPORT_FIGURES
+from secretariat.features.reports.indicators import get_all_indicators, get_indicator, get_indicator_key
+from secretariat.features.reports.queries.attendance_and_membership_sql import (
+    EventParticipation,
+    HeldEvent,
+    load_held_events,
+    load_participations,
+)
+from secretariat.features.reports.queries.figure_builders import (
+    GUESTS,
+    OUTSIDE,
+    UNKNOWN,
+    CountedFigure,
+    FigureSource,
+    ReportContext,
+    area_name,
+    build_count_figure,
+    build_sum_figure,
+    group_by_key,
+    sort_by_amount,
+    to_hundredths,
+)
+from secretariat.features.reports.rows import IndicatorFigure
+from secretariat.features.reports.rules import (
+    ATTENDANCE_BRACKETS,
+    FIXED_ORDER_CARDS,
+    HEADCOUNT_BRACKETS,
+    FigureSourceLine,
+    ReportCard,
+    SourceLineKind,
+    find_bracket_bound,
+)
+from secretariat.features.reports.text import (
+    format_attendance_bracket,
+    format_event_kind_plural,
+    format_report_year,
+    format_size_bracket,
+)
+from secretariat.features.tasks.models import Note, Task
+from secretariat.features.tasks.rules import NoteKind
+
+_TREND_YEARS = 6
+
+
+def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Count the members on the last day of a period, leaving out each figure for which nothing was entered."""
+    if not context.knows_members(span):
+        return
+    members = context.members(span)
+    jobs = _load_headcounts(context, span.last_on)
+    lines = {id_: context.build_member_line(id_) for id_ in members}
+    with_jobs = {id_: line._replace(amount=jobs[id_]) for id_, line in lines.items() if id_ in jobs}
+    yield build_count_figure("members", lines.values())
+    if with_jobs:
+        yield build_sum_figure("jobs", sort_by_amount(with_jobs.values()), aside=len(with_jobs))
+        yield build_count_figure("jobs_known", (lines[id_] for id_ in with_jobs))
+    yield from _count_movements(context, span)
+    if context.session.scalar(
+        select(Due.id).where(is_due_active(span.last_on), Due.called_on <= span.last_on).limit(1)
+    ):
+        dues_statuses = load_dues_statuses(context.session, span.last_on)
+        yield build_count_figure(
+            "up_to_date", (line for id_, line in lines.items() if dues_statuses[id_].is_up_to_date)
+        )
+    if any(context.get_member_area(id_) != UNKNOWN for id_ in members):
+        yield from _count_areas(context, lines, with_jobs)
+    sizes = group_by_key(
+        members, lambda id_: find_bracket_bound(jobs[id_], HEADCOUNT_BRACKETS) if id_ in jobs else None
+    )
+    for size in (*HEADCOUNT_BRACKETS, None):
+        if with_jobs and size in sizes:
+            key = f"size:{UNKNOWN if size is None else size}"
+            yield build_count_figure(
+                key, (with_jobs.get(id_, lines[id_]) for id_ in sizes[size]), name=format_size_bracket(size)
+            )
+    names = dict(context.session.execute(select(Category.id, Category.name)).all())
+    for category, ids in group_by_key(members, lambda id_: members[id_].category_id).items():
+        yield build_count_figure(f"category:{category}", (lines[id_] for id_ in ids), name=names[category])
+    yield from _count_domains(context, lines)
+
+
+def _count_areas(
+    context: ReportContext, lines: dict[int, FigureSourceLine], with_jobs: dict[int, FigureSourceLine]
+) -> Iterator[CountedFigure]:
+    areas: dict[str, list[int]] = {code: [] for code in context.territory} | group_by_key(
+        lines, context.get_member_area
+    )
+    covered = {area: ids for area, ids in areas.items() if ids and area not in (OUTSIDE, UNKNOWN)}
+    yield build_count_figure(
+        "areas", sort_by_amount(FigureSourceLine(area_name(area), amount=len(ids)) for area, ids in covered.items())
+    )
+    for area, ids in areas.items():
+        job_lines = [with_jobs[id_] for id_ in ids if id_ in with_jobs]
+        yield build_count_figure(f"place:{area}", (lines[id_] for id_ in ids), name=area_name(area))
+        if with_jobs:
+            yield build_sum_figure(f"job:{area}", sort_by_amount(job_lines), name=area_name(area), aside=len(job_lines))
+
+
+def count_members_by_year(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the member count at the end of the period and of each known earlier year.
+
+    Yields nothing if only one year is known.
+    """
+    years = [
+        AccountingPeriod.from_months(add_months(span.first_on, -12 * back), 12)
+        for back in range(_TREND_YEARS - 1, 0, -1)
+    ]
+    counts: list[CountedFigure] = []
+    for year in filter(context.knows_members, (*years, span)):
+        if (members := context.members(year)) or counts:
+            counts.append(
+                build_count_figure(
+                    f"year:{year.first_on.year}",
+                    map(context.build_member_line, members),
+                    name=format_report_year(year.first_on),
+                )
+            )
+    if len(counts) > 1 and context.knows_members(span):
+        yield from counts
+
+
+def _count_movements(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    first, last = context.members_on(span.day_before), context.members(span)
+    joined, left = (
+        sorted(
+            (
+                context.build_member_line(period.party_id, on=day)
+                for period in context.membership_periods
+                if (day := getattr(period, name)) and span.contains(day)
+            ),
+            key=lambda line: line.on or date.min,
+        )
+        for name in ("joined_on", "left_on")
+    )
+    if not context.knows_movements(span):
+        yield from (build_count_figure(key, lines) for key, lines in (("joined", joined), ("left", left)) if lines)
+        return
+    yield build_count_figure("first_members", map(context.build_member_line, first))
+    yield build_count_figure("joined", joined)
+    yield build_count_figure("left", left)
+    yield build_sum_figure(
+        "balance", [*(line._replace(amount=1) for line in joined), *(ln._replace(amount=-1) for ln in left)]
+    )
+    yield build_count_figure(
+        "loyalty", (context.build_member_line(id_) for id_ in first if id_ in last), whole=len(first)
+    )
+
+
+def _load_headcounts(context: ReportContext, day: date) -> dict[int, int]:
+    """Return the latest headcount of each party that is dated ``day`` or earlier."""
+    query = select(Headcount.party_id, Headcount.count).where(Headcount.counted_on <= day)
+    rows = context.session.execute(query.order_by(Headcount.counted_on))
+    return {party_id: max(count, int(context.counts_managers)) for party_id, count in rows}
+
+
+def _count_domains(context: ReportContext, lines: dict[int, FigureSourceLine]) -> Iterator[CountedFigure]:
+    query = select(CompetenceDomain.id, CompetenceDomain.name, PartyDomain.party_id).join(PartyDomain)
+    result = context.session.execute(query.order_by(CompetenceDomain.folded_name))
+    tags = [row for row in result if row.party_id in lines]
+    order = {id_: rank for rank, id_ in enumerate(lines)}
+    for (id_, name), rows in group_by_key(tags, lambda row: (row.id, row.name)).items():
+        ids = sorted((row.party_id for row in rows), key=order.__getitem__)
+        yield build_count_figure(f"domain:{id_}", (lines[party_id] for party_id in ids), name=name)
+    tagged = {row.party_id for row in tags}
+    if tagged and (others := [line for id_, line in lines.items() if id_ not in tagged]):
+        yield build_count_figure(f"domain:{UNKNOWN}", others, name=_("Domain not given"))
+
+
+def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield all figures on the events held in a period and their participants."""
+    events = load_held_events(context.session, span, context.now)
+    attendance = load_participations(context.session, span, context.now)
+    present = Counter(entry.event.id for entry in attendance)
+    lines = {event.id: _build_event_line(event, present[event.id]) for event in events}
+    yield build_count_figure("events", lines.values())
+    yield build_sum_figure("participations", sort_by_amount(lines.values()), aside=len(events))
+    by_member = group_by_key(attendance, lambda entry: entry.member_id)
+    members = {id_: context.build_member_line(id_, amount=len(by_member.get(id_, ()))) for id_ in context.members(span)}
+    if members:
+        yield build_count_figure(
+            "came", sort_by_amount(line for line in members.values() if line.amount), whole=len(members)
+        )
+    if not events:
+        return
+    for kind, held in group_by_key(events, lambda event: event.kind).items():
+        of_kind = sort_by_amount(lines[event.id] for event in held)
+        yield build_sum_figure(
+            f"kind:{kind}", of_kind, name=format_event_kind_plural(kind, held[0].kind_name), aside=len(held)
+        )
+    for first_on in (add_months(span.first_on, months) for months in range(12)):
+        if first_on <= span.last_on:
+            of_month = [lines[event.id] for event in events if event.held_on.month == first_on.month]
+            name = format_month_year(first_on).rpartition(" ")[0].capitalize()
+            yield build_sum_figure(f"month:{first_on.month}", of_month, name=name, aside=len(of_month))
+    yield from _count_by_member(context, members, by_member)
+    people = group_by_key(attendance, lambda entry: entry.who).values()
+    yield build_count_figure(
+        "people", sort_by_amount(FigureSourceLine(entries[-1].name, amount=len(entries)) for entries in people)
+    )
+    yield build_count_figure("organisations", sort_by_amount(_iter_organisation_lines(context, attendance)))
+    yield build_sum_figure("presence", (lines[event.id]._replace(whole=event.expected) for event in events))
+    yield build_count_figure("trainings", (lines[event.id] for event in events if event.kind == EventKind.TRAINING))
+
+
+def _count_by_member(
+    context: ReportContext, members: dict[int, FigureSourceLine], attendance: dict[int | None, list[EventParticipation]]
+) -> Iterator[CountedFigure]:
+    """Yield participations by area, by member and by frequency.
+
+    A member who left during the year keeps its own line, so that totals add up, but is not in the frequency brackets.
+    """
+    firms = members | {
+        id_: context.build_member_line(id_, amount=len(entries))
+        for id_, entries in attendance.items()
+        if id_ is not None
+    }
+    sizes = Counter(map(context.get_member_area, members))
+    for area, ids in group_by_key(firms, context.get_member_area).items():
+        lines = sort_by_amount(firms[id_] for id_ in ids if firms[id_].amount)
+        yield build_sum_figure(f"area:{area}", lines, name=area_name(area), aside=sizes[area] if members else None)
+    if None in attendance:
+        yield build_sum_figure(
+            f"area:{GUESTS}", sort_by_amount(_build_lines_by_event(attendance[None])), name=area_name(GUESTS)
+        )
+    for id_, line in firms.items():
+        entries = attendance.get(id_, ())
+        yield build_sum_figure(
+            f"firm:{id_}", _build_lines_by_event(entries), name=line.label, aside=len({entry.who for entry in entries})
+        )
+    if not members:
+        return
+    parts = group_by_key(members.values(), lambda line: find_bracket_bound(line.amount or 0, ATTENDANCE_BRACKETS))
+    for lower_bound in ATTENDANCE_BRACKETS:
+        yield build_count_figure(
+            f"comers:{lower_bound}",
+            sort_by_amount(parts.get(lower_bound, ())),
+            name=format_attendance_bracket(lower_bound),
+        )
+
+
+def _iter_organisation_lines(
+    context: ReportContext, attendance: Iterable[EventParticipation]
+) -> Iterator[FigureSourceLine]:
+    for key, entries in group_by_key(
+        attendance, lambda entry: entry.organisation_id or name_key(entry.organisation_name)
+    ).items():
+        if isinstance(key, int):
+            yield context.build_member_line(key, amount=len(entries))
+        elif key:
+            yield FigureSourceLine(entries[-1].organisation_name, amount=len(entries))
+
+
+def _build_lines_by_event(attendance: Iterable[EventParticipation]) -> list[FigureSourceLine]:
+    return [
+        _build_event_line(entries[0].event, len(entries))
+        for entries in group_by_key(attendance, lambda entry: entry.event.id).values()
+    ]
+
+
+def _build_event_line(event: HeldEvent, count: int) -> FigureSourceLine:
+    return FigureSourceLine(event.title, SourceLineKind.EVENT, event.id, event.held_on, count)
+
+
+def count_committees(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the figures of meetings held, board attendance and resolutions adopted in a period."""
+    held = (Meeting.state.in_(HELD_MEETING_STATES), Meeting.held_on.between(*span))
+    query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.kind, Meeting.body_id, Committee.name).join(
+        Committee
+    )
+    meetings = context.session.execute(query.where(*held).order_by(Meeting.held_on, Meeting.id)).all()
+    lines = {row.id: FigureSourceLine(row.title, SourceLineKind.MEETING, row.id, row.held_on) for row in meetings}
+    yield build_count_figure("sittings", lines.values())
+    for (id_, name), rows in group_by_key(meetings, lambda row: (row.body_id, row.name)).items():
+        yield build_count_figure(f"sitting:{id_}", (lines[row.id] for row in rows), name=name)
+    boards = [lines[row.id] for row in meetings if row.kind is MeetingKind.BOARD]
+    yield build_sum_figure("board", _iter_board_attendance(context, boards))
+    adopted = select(Resolution.meeting_id, Resolution.title).join(Meeting, Meeting.id == Resolution.meeting_id)
+    adopted = adopted.where(*held, Resolution.state == ResolutionState.ADOPTED)
+    resolutions = context.session.execute(adopted.order_by(Meeting.held_on, Meeting.id, Resolution.number))
+    yield build_count_figure("resolutions", (lines[id_]._replace(label=title) for id_, title in resolutions))
+
+
+def _iter_board_attendance(context: ReportContext, boards: list[FigureSourceLine]) -> Iterator[FigureSourceLine]:
+    """Yield present and seated counts per board meeting, skipping those without attendance data."""
+    ids = [line.lead_id for line in boards]
+    rolls = select(Roll.meeting_id, RollLine.party_id).join(RollLine).where(Roll.meeting_id.in_(ids))
+    attendance_query = select(Attendance.meeting_id, Attendance.party_id, Attendance.presence)
+    attendance_query = attendance_query.where(Attendance.meeting_id.in_(ids), Attendance.party_id.is_not(None))
+    seats: dict[Any, list[Any]] = group_by_key(context.session.execute(rolls), lambda row: row.meeting_id)
+    attendances: dict[Any, list[Any]] = group_by_key(
+        context.session.execute(attendance_query), lambda row: row.meeting_id
+    )
+    for line in boards:
+        if rows := attendances.get(line.lead_id):
+            seated = {row.party_id for row in seats.get(line.lead_id, rows)}
+            present = {
+                row.party_id for row in rows if row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+            }
+            yield line._replace(amount=len(present & seated), whole=len(seated))
+
+
+def count_dues(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the dues called and collected in the year's campaign, as of the period's last day."""
+    day = span.last_on
+    ledger = DuesBalanceSql(day, Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == span.first_on.year)))
+    query = ledger.select_dues(Due.party_id, Due.category_id, ledger.amount, ledger.paid)
+    rows = context.session.execute(query.where(is_due_active(day), Due.called_on <= day)).all()
+    dues = [
+        (
+            category,
+            context.build_member_line(id_, amount=to_hundredths(paid), whole=to_hundredths(called))._replace(
+                lead=SourceLineKind.DUES
+            ),
+        )
+        for id_, category, called, paid in sorted(rows, key=lambda row: context.parties[row.party_id].sort_key)
+        if called or paid
+    ]
+    paid = [(category, line._replace(whole=None)) for category, line in dues if line.amount]
+    yield build_sum_figure("called", (line._replace(amount=line.whole, whole=None) for _category, line in dues))
+    yield build_sum_figure("collected", (line for _category, line in paid))
+    yield build_sum_figure("collection", (line for _category, line in dues))
+    names = dict(context.session.execute(select(Category.id, Category.name)).all())
+    for category, pairs in group_by_key(paid, lambda pair: pair[0]).items():
+        yield build_sum_figure(f"due:{category}", (line for _category, line in pairs), name=names[category])
+
+
+def count_actions(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the number of tasks with an objective or a term that were completed in a period."""
+    zone = ZoneInfo(load_time_zone(context.session))
+    since, until = (datetime.combine(day, time.min, zone) for day in (span.first_on, span.last_on + DAY))
+    query = select(Task.text, Task.id, Task.done_at).where(Task.objective_id.is_not(None) | Task.term.is_not(None))
+    query = query.where(~Task.is_dropped, Task.done_at >= since, Task.done_at < until).order_by(Task.done_at, Task.id)
+    yield build_count_figure(
+        "actions",
+        (
+            FigureSourceLine(text, SourceLineKind.ACTION, id_, done_at.astimezone(zone).date())
+            for text, id_, done_at in context.session.execute(query)
+        ),
+    )
+
+
+def count_assisted_organisations(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the number of organisations with at least one appointment note in a period."""
+    zone = ZoneInfo(load_time_zone(context.session))
+    since, until = (datetime.combine(day, time.min, zone) for day in (span.first_on, span.last_on + DAY))
+    query = select(Party.id, func.count()).join(Note, Note.party_id == Party.id).where(Party.kind != PartyKind.PERSON)
+    query = query.where(Note.kind == NoteKind.APPOINTMENT, Note.at >= since, Note.at < until)
+    rows = context.session.execute(query.group_by(Party.id).order_by(Party.sort_key)).all()
+    yield build_count_figure("helped", (context.build_member_line(id_, amount=times) for id_, times in rows))
+
+
+SOURCES: tuple[FigureSource, ...] = (
+    count_members,
+    count_events,
+    count_actions,
+    count_committees,
+    count_dues,
+    count_assisted_organisations,
+)
+
+_CARDS_SHOWING_DISCONTINUED = frozenset(
+    {
+        ReportCard.KINDS,
+        ReportCard.AREAS,
+        ReportCard.PLACES,
+        ReportCard.JOBS,
+        ReportCard.CATEGORIES,
+        ReportCard.MEETINGS,
+        ReportCard.FUNDERS,
+    }
+)
+
+
+def compute_report_figures(
+    context: ReportContext, span: AccountingPeriod, compared: AccountingPeriod
+) -> tuple[tuple[IndicatorFigure, ...], dict[str, tuple[FigureSourceLine, ...]]]:
+    """Return the report's figures in card order, and the source lines of each by figure key."""
+    figures: list[IndicatorFigure] = []
+    lines: dict[str, tuple[FigureSourceLine, ...]] = {}
+    contributed = (source for build in REPORT_FIGURES.enabled(context.features) for source in build().sources)
+    for source in (*SOURCES, *contributed, count_members_by_year):
+        current = {figure.key: figure for figure in source(context, span)}
+        before = {} if source is count_members_by_year else {figure.key: figure for figure in source(context, compared)}
+        if not any(figure.lines for figure in before.values()):
+            before = {}
+            if not any(figure.lines for figure in current.values()):
+                current = {key: figure for key, figure in current.items() if get_indicator(key).card is ReportCard.HEAD}
+        if span.first_on <= context.coverage.entered_on and not any(figure.lines for figure in current.values()):
+            continue  # the file was not in use for the whole period: finding nothing does not mean zero
+        if source is count_members and before:
+            before = _keep_comparable(before, current, knows_movements=context.knows_movements(compared))
+        compared_cards = {get_indicator(key).card for key in before}
+        cards = _CARDS_SHOWING_DISCONTINUED & {get_indicator(key).card for key in current}
+        for key, figure in before.items():  # a discontinued item is shown as zero
+            if key not in current and figure.value and get_indicator(key).card in cards:
+                current[key] = CountedFigure(key, 0, (), figure.name, aside=None if figure.aside is None else 0)
+        figures += (
+            _add_comparison(figure, before if get_indicator(figure.key).card in compared_cards else {})
+            for figure in current.values()
+        )
+        lines |= {key: figure.lines for key, figure in current.items()}
+    return _sort_figures(figures), lines
+
+
+def _keep_comparable(
+    before: dict[str, CountedFigure], current: dict[str, CountedFigure], *, knows_movements: bool
+) -> dict[str, CountedFigure]:
+    """Drop the earlier member figures that are incomplete, so that data entered since does not pass for growth."""
+    incomplete = set() if knows_movements else {"joined", "left"}
+    without_headcount = _party_ids(before.get("members")) - _party_ids(before.get("jobs"))
+    if without_headcount & _party_ids(current.get("jobs")):
+        incomplete |= {"jobs", "job", "size"}
+    return {key: figure for key, figure in before.items() if key.partition(":")[0] not in incomplete}
+
+
+def _party_ids(figure: CountedFigure | None) -> set[int | None]:
+    return {line.lead_id for line in figure.lines} if figure else set()
+
+
+def _add_comparison(current: CountedFigure, before: dict[str, CountedFigure]) -> IndicatorFigure:
+    previous = before.get(current.key)
+    return IndicatorFigure(
+        key=current.key,
+        name=current.name,
+        value=current.value,
+        whole=current.whole,
+        aside=current.aside,
+        before=previous.value if previous else 0 if before and current.name else None,
+        before_whole=previous.whole if previous else None,
+        before_aside=previous.aside if previous else None,
+    )
+
+
+def _sort_figures(figures: Iterable[IndicatorFigure]) -> tuple[IndicatorFigure, ...]:
+    ranks = {key: rank for rank, key in enumerate(get_all_indicators())}
+
+    def get_sort_key(figure: IndicatorFigure) -> tuple[int, int, str]:
+        rank = ranks[get_indicator_key(figure.key)]
+        return (
+            (rank, 0, "")
+            if figure.indicator.card in FIXED_ORDER_CARDS
+            else (rank, -figure.value, normalize(figure.name))
+        )
+
+    return tuple(sorted(figures, key=get_sort_key))

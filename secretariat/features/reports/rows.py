@@ -1,0 +1,204 @@
+"""Define the read-only data of an annual report and of a member's yearly summary."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.core.i18n import _
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.reports.indicators import get_indicator
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard, TimeGiven
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IndicatorFigure:
+    """Hold an integer in its indicator's unit, and the comparison year's value if known.
+
+    A rate is ``value`` out of ``whole``. ``aside`` is the secondary number beside a bar; ``name`` is that of the kind,
+    area, etc.
+    """
+
+    key: str
+    name: str = ""
+    value: int
+    whole: int | None = None
+    aside: int | None = None
+    before: int | None = None
+    before_whole: int | None = None
+    before_aside: int | None = None
+
+    @property
+    def indicator(self) -> Indicator:
+        return get_indicator(self.key)
+
+    @property
+    def unit(self) -> FigureUnit:
+        return self.indicator.unit
+
+    @property
+    def label(self) -> str:
+        return self.name or _(self.indicator.label)
+
+
+class CardSentence(NamedTuple):
+    """Hold the sentence under a card; it is generated from the figures unless ``is_typed``."""
+
+    text: str
+    is_typed: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnnualReport:
+    """Hold a version of a year's report, a draft until ``frozen_on``.
+
+    ``span`` ends today during the year. ``label`` is « 2026 » or « 2026-2027 ». ``persons`` are the figure keys of
+    members who are individuals or object to being named; they are never printed. ``restated`` are the comparison year's
+    frozen headline figures that now differ.
+    """
+
+    year: int
+    label: str
+    span: AccountingPeriod
+    is_whole: bool
+    compared_year: int
+    compared_label: str
+    currency: str
+    has_provinces: bool
+    figures: tuple[IndicatorFigure, ...]
+    persons: frozenset[str] = frozenset()
+    restated: tuple[IndicatorFigure, ...] = ()
+    sentences: Mapping[ReportCard, CardSentence] = field(default_factory=dict)
+    number: int = 1
+    names_firms: bool = False
+    counts_managers: bool = False
+    frozen_on: date | None = None
+    approved_on: date | None = None
+    meeting_id: int | None = None
+    assembly_on: date | None = None
+
+    @property
+    def has_comparison(self) -> bool:
+        """Return whether any figure is known for the compared year."""
+        return any(figure.before is not None for figure in self.figures)
+
+    def get_card_figures(self, card: ReportCard) -> tuple[IndicatorFigure, ...]:
+        """Return the figures of a card, in order."""
+        return tuple(figure for figure in self.figures if figure.indicator.card is card)
+
+    def get(self, key: str) -> IndicatorFigure | None:
+        """Return the figure with this key, or None."""
+        return next((figure for figure in self.figures if figure.key == key), None)
+
+    def value(self, key: str) -> int:
+        """Return the value of the figure with this key, or 0 if there is none."""
+        return figure.value if (figure := self.get(key)) else 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportAssembly:
+    """Describe the coming general assembly to which a year's report is presented.
+
+    ``is_joined`` means that a version's PDF bearing the assembly's date is attached; ``other_file`` names a different
+    file attached as the report.
+    """
+
+    id: int
+    held_on: date
+    year: int
+    is_joined: bool
+    other_file: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportDetail:
+    """Hold a report, its recomputation as of ``today``, and the source ``lines`` by figure key.
+
+    ``changed`` lists the keys whose frozen value differs from today's. ``years`` are selectable (year, label) pairs,
+    newest first; ``versions`` are (number, freeze date) pairs. ``counted_keys`` are the indicators that are still
+    counted: all but those of features switched off.
+    """
+
+    report: AnnualReport
+    today: AnnualReport
+    lines: Mapping[str, tuple[FigureSourceLine, ...]]
+    counted_keys: frozenset[str]
+    changed: tuple[str, ...]
+    years: tuple[tuple[int, str], ...]
+    versions: tuple[tuple[int, date | None], ...]
+    assembly: ReportAssembly | None
+
+    @property
+    def is_latest(self) -> bool:
+        return self.report.number == self.versions[-1][0]
+
+
+class MemberEventVisit(NamedTuple):
+    """Hold one participation; ``kind`` is the event kind key, ``group`` the organising committee.
+
+    ``who`` identifies the person; ``name`` is empty if the person objects to being named.
+    """
+
+    event_id: int
+    title: str
+    on: date
+    kind: str
+    kind_name: str
+    group: str
+    who: int | str
+    name: str
+    price: Decimal
+    guest_price: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenEvent:
+    """Hold an upcoming event with free places, in local time; ``words`` is its searchable text."""
+
+    title: str
+    city: str
+    starts_at: datetime
+    body_id: int | None
+    is_by_admission: bool
+    words: str
+    registered: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberYear:
+    """Hold one member's activity in a year.
+
+    ``is_counted`` means a member on the last day, ``was_seen`` an attendee in any year. ``hours`` omit the names of
+    people who object. ``groups`` are the ids of the committees that the member's people sit on today.
+    """
+
+    party_id: int
+    name: str
+    number: str
+    is_person: bool
+    civility: str
+    is_first_year: bool
+    is_counted: bool
+    was_seen: bool
+    visits: tuple[MemberEventVisit, ...]
+    hours: tuple[TimeGiven, ...]
+    dues: Decimal | None
+    domains: tuple[str, ...]
+    groups: frozenset[int]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AllMembersYear:
+    """Hold everybody who was a member during ``span``, in mailing order, as known ``today``.
+
+    ``has_presences`` is whether any attendance was recorded in that span.
+    """
+
+    span: AccountingPeriod
+    today: date
+    has_presences: bool
+    members: tuple[MemberYear, ...]
+    coming: tuple[OpenEvent, ...]

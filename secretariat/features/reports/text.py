@@ -1,0 +1,500 @@
+"""Format the report's figures, and suggest a sentence for each card that states counted facts, never causes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from datetime import date
+from decimal import ROUND_HALF_UP, Decimal
+from fractions import Fraction
+from itertools import pairwise
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, get_language, ngettext
+from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
+from secretariat.features.events.rules.kind_keys_and_labels import PLURALS, format_kind_plural
+from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
+from secretariat.features.reports.rules import (
+    ATTENDANCE_BRACKETS,
+    FULL_TIME_HOURS,
+    HEADCOUNT_BRACKETS,
+    SHARE_CARDS,
+    FigureSourceLine,
+    FigureUnit,
+    ReportCard,
+    compute_per_mille_shares,
+    compute_percent_change,
+)
+
+NO_FIGURES = N_("The file holds no figures for {year}.")
+_FULL_TIME_MINUTES = FULL_TIME_HOURS * 60
+_PROVINCE_LABELS = {
+    ReportCard.AREAS.label: N_("Participations by province"),
+    ReportCard.PLACES.label: N_("Members by province"),
+    ReportCard.JOBS.label: N_("Jobs by province"),
+    N_("Départements covered"): N_("Provinces covered"),
+}
+_SECONDARY_TITLES = {
+    ReportCard.KINDS: N_("events"),
+    ReportCard.MONTHS: N_("events"),
+    ReportCard.AREAS: N_("Members"),
+    ReportCard.FIRMS: N_("people"),
+    ReportCard.JOBS: N_("headcounts known"),
+}
+
+
+def format_report_year(first_on: date) -> str:
+    """Name the year starting on a date: « 2026 », or « 2026-2027 » if not from January."""
+    return str(first_on.year) if first_on.month == 1 else f"{first_on.year}-{first_on.year + 1}"
+
+
+def format_event_kind_plural(key: str, custom_name: str) -> str:
+    """Return the plural name of an event kind (« Webinaires »); a custom name stays as typed."""
+    return format_kind_plural(key, custom_name) or custom_name
+
+
+def format_kind_with_article(figure: IndicatorFigure) -> str:
+    """Name an event kind within a sentence: « les webinaires », « les rencontres “Café RH” »."""
+    if figure.name in map(_, PLURALS.values()):
+        return _("the {kinds}", kinds=figure.name.lower())
+    return _("the “{kind}” events", kind=figure.name)
+
+
+def format_size_bracket(lower_bound: int | None) -> str:
+    """Name a headcount bracket (« 10 à 49 emplois »); None means an unknown headcount."""
+    if not lower_bound:
+        return _("Headcount not known") if lower_bound is None else _("Without any employee")
+    next_bound = dict(pairwise(HEADCOUNT_BRACKETS)).get(lower_bound)
+    return (
+        _("{least} to {most} jobs", least=lower_bound, most=next_bound - 1)
+        if next_bound
+        else _("{least} jobs or more", least=lower_bound)
+    )
+
+
+def format_attendance_bracket(lower_bound: int) -> str:
+    """Name a bracket of attendance frequency: « jusqu'à 5 fois »."""
+    next_bound = dict(pairwise(ATTENDANCE_BRACKETS)).get(lower_bound)
+    return (
+        _("never")
+        if not lower_bound
+        else _("up to {most} times", most=next_bound - 1)
+        if next_bound
+        else _("more often")
+    )
+
+
+def format_card_title(report: AnnualReport, card: ReportCard) -> str:
+    """Return a report card's title, with provinces instead of départements where they apply."""
+    if card is ReportCard.MONEY and report.get("subsidies") is None:
+        return _("Dues")
+    return _(_PROVINCE_LABELS.get(card.label, card.label) if report.has_provinces else card.label)
+
+
+def format_figure_label(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Return a figure's label, with provinces instead of départements where they apply."""
+    text = figure.indicator.label
+    return figure.name or _(_PROVINCE_LABELS.get(text, text) if report.has_provinces else text)
+
+
+def format_secondary_title(card: ReportCard) -> str:
+    """Return the heading of a card's secondary numbers; empty if it has none."""
+    return (
+        _("share") if card in SHARE_CARDS else _(_SECONDARY_TITLES[card]).lower() if card in _SECONDARY_TITLES else ""
+    )
+
+
+def format_secondary_values(card: ReportCard, figures: tuple[IndicatorFigure, ...]) -> list[str]:
+    """Format the secondary number of every figure of a card; shares add up to 100 %."""
+    if card in SHARE_CARDS:
+        return [
+            locale_formatting.format_percent(Fraction(per_mille, 1000))
+            for per_mille in compute_per_mille_shares([figure.value for figure in figures])
+        ]
+    return ["" if figure.aside is None else locale_formatting.format_number(figure.aside) for figure in figures]
+
+
+def convert_figure_value(value: int | None, whole: int | None, unit: FigureUnit, currency: str) -> int | Decimal | None:
+    """Convert a stored value to hours, money, full-time jobs or a percentage, for export.
+
+    ``whole`` is the denominator of a rate. Returns None if the value is unknown or the rate undefined.
+    """
+    if value is None or (unit is FigureUnit.RATE and not whole):
+        return None
+    if unit in (FigureUnit.COUNT, FigureUnit.BALANCE):
+        return value
+    if unit is FigureUnit.MONEY and currency == "XPF":
+        return value // 100
+    if unit is FigureUnit.RATE:
+        return (Decimal(100 * value) / (whole or 1)).quantize(Decimal("0.1"), ROUND_HALF_UP)
+    divisor = {FigureUnit.MINUTES: 60, FigureUnit.FULL_TIME: _FULL_TIME_MINUTES, FigureUnit.MONEY: 100}[unit]
+    return (Decimal(value) / divisor).quantize(Decimal("0.01"), ROUND_HALF_UP)
+
+
+def format_figure_amount(value: int | None, whole: int | None, unit: FigureUnit, currency: str) -> str:
+    """Format a value in its unit: « 4 859 », « + 8 », « 1 240 h 30 », « 91,5 % », « 1 250,00 € ».
+
+    An unknown value, or a rate without a denominator ``whole``, gives a dash.
+    """
+    if value is None or (unit is FigureUnit.RATE and not whole):
+        return NOTHING
+    match unit:
+        case FigureUnit.RATE:
+            return locale_formatting.format_percent(Fraction(value, whole or 1))
+        case FigureUnit.MONEY:
+            return locale_formatting.format_short_money(Decimal(value) / 100, currency)
+        case FigureUnit.MINUTES:
+            return locale_formatting.format_duration(value)
+        case FigureUnit.BALANCE:
+            return _format_signed(value)
+    return locale_formatting.format_number(convert_figure_value(value, whole, unit, currency) or 0)
+
+
+def format_figure_value(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Format a figure's value for the report's year."""
+    return format_figure_amount(figure.value, figure.whole, figure.unit, report.currency)
+
+
+def format_headline_value(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Format a figure's value for a large tile, rounding to the hour from 1,000 hours."""
+    if figure.unit is FigureUnit.MINUTES and figure.value >= 1000 * 60:
+        return format_figure_amount((figure.value + 30) // 60 * 60, None, figure.unit, report.currency)
+    return format_figure_value(report, figure)
+
+
+def format_compared_value(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Format a figure's value in the comparison year; empty if unknown."""
+    if figure.before is None or (figure.unit is FigureUnit.RATE and not figure.before_whole):
+        return ""
+    return format_figure_amount(figure.before, figure.before_whole, figure.unit, report.currency)
+
+
+def format_compared_value_with_year(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Format a figure's comparison value with its year (« 169 en 2025 »); empty if unknown."""
+    text = format_compared_value(report, figure)
+    return text and _("{figure} in {year}", figure=text, year=report.compared_label)
+
+
+def format_figure_change(figure: IndicatorFigure) -> str:
+    """Format the change since the comparison year: « + 37 % », « nouveau ».
+
+    Empty for a rate, a balance, or a figure without a comparison value.
+    """
+    if figure.before is None or figure.unit in (FigureUnit.RATE, FigureUnit.BALANCE):
+        return ""
+    if (percentage := compute_percent_change(figure.value, figure.before)) is None:
+        return _("new this year") if figure.value else ""
+    return _format_signed(percentage) + locale_formatting.format_percent(Fraction(0))[1:] if percentage else "="
+
+
+def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Describe the base that a figure is computed on: « 155 sur 178 », « 15 événements »."""
+    family, secondary = figure.key.partition(":")[0], figure.aside or 0
+    if figure.unit is FigureUnit.RATE and figure.whole:
+        return format_line_contribution(
+            FigureSourceLine("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency
+        )
+    if family in ("jobs", "job"):
+        members = report.value("members" if family == "jobs" else figure.key.replace("job", "place", 1))
+        return ngettext(
+            "headcount known for {count} member out of {members}",
+            "headcount known for {count} members out of {members}",
+            secondary,
+            members=members,
+        )
+    if family in ("participations", "kind", "month"):
+        return ngettext("{count} event held", "{count} events held", secondary)
+    return ngettext("{count} different person", "{count} different people", secondary) if family == "firm" else ""
+
+
+def format_line_contribution(line: FigureSourceLine, unit: FigureUnit, currency: str) -> str:
+    """Format a row's contribution to its figure (« 212 », « 12 sur 16 »); empty if merely counted."""
+    part, whole = (format_figure_amount(value, None, unit, currency) for value in (line.amount, line.whole))
+    if line.whole is not None:
+        return _("{part} out of {whole}", part=part, whole=whole)
+    return "" if line.amount is None else part
+
+
+def format_changed_figure_count(count: int) -> str:
+    """Format the number of figures changed since freezing: « 3 chiffres ont changé depuis »."""
+    return ngettext("{count} figure has changed since", "{count} figures have changed since", count)
+
+
+def format_report_period(report: AnnualReport) -> str:
+    """Format the dates that a report covers: « Du 1er janvier au 31 décembre 2026 »."""
+    first, last = report.span
+    since = (
+        locale_formatting.format_day_month(first) if first.year == last.year else locale_formatting.format_date(first)
+    )
+    return _("From {first} to {last} included", first=since, last=locale_formatting.format_date(last))
+
+
+def format_report_period_name(report: AnnualReport) -> str:
+    """Name a report's period: « 2026 », or « 2027 jusqu'au 1er juin » for a partial year."""
+    if report.is_whole:
+        return report.label
+    return _("{year} until {day}", year=report.label, day=locale_formatting.format_day_month(report.span.last_on))
+
+
+def format_no_figures_notice(report: AnnualReport) -> str:
+    """Return the sentence that replaces the figures of an unknown year; empty if the report has figures."""
+    return "" if report.figures else _(NO_FIGURES, year=report.label)
+
+
+def format_report_status(report: AnnualReport) -> str:
+    """State whether a report is a draft or frozen, and list any restated comparison figures."""
+    text = _("Draft: these figures are not frozen yet.")
+    if report.frozen_on is not None:
+        text = _("Figures frozen on {day}.", day=locale_formatting.format_date(report.frozen_on))
+        if report.number > 1:
+            text += " " + _("Version {number} of this report.", number=report.number)
+    if restated := [f"{figure.label.lower()} {format_figure_value(report, figure)}" for figure in report.restated]:
+        text += " " + _(
+            "The year {year} is counted anew here; its frozen report gave: {figures}.",
+            year=report.compared_label,
+            figures=", ".join(restated),
+        )
+    return text
+
+
+def format_report_file_name(report: AnnualReport, suffix: str = ".pdf") -> str:
+    """Return a report's file name: « Rapport d'activité 2026.pdf »."""
+    return format_report_version_name(report.span.first_on, report.number) + suffix
+
+
+def format_report_version_name(first_on: date, number: int) -> str:
+    """Name a version of a report: « Rapport d'activité 2026 v2 ». The first version has no number."""
+    return _("Activity report {year}", year=format_report_year(first_on)) + (f" v{number}" if number > 1 else "")
+
+
+def _format_signed(value: int) -> str:
+    return f"{'+' if value > 0 else MINUS}{NO_BREAK}{locale_formatting.format_number(abs(value))}" if value else "0"
+
+
+_NON_AREA_SUFFIXES = (":guests", ":outside", ":unknown")
+_NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
+_TOP_MEMBER_COUNT, _MAX_TIED = 10, 3
+
+
+def suggest_card_sentence(report: AnnualReport, card: ReportCard) -> str:
+    """Generate the comment for a report card, naming no person; empty if there is none."""
+    figures = report.get_card_figures(card)
+    if card is ReportCard.HEAD or not any(figure.value for figure in figures):
+        return ""
+    text = _DESCRIBERS.get(card, _describe_largest)(report, figures)
+    return text[:1].upper() + text[1:]
+
+
+def has_outdated_numbers(report: AnnualReport, card: ReportCard) -> bool:
+    """Return whether a draft's typed sentence repeats the suggested one with different numbers."""
+    sentence = report.sentences.get(card)
+    if sentence is None or not sentence.is_typed or report.frozen_on is not None:
+        return False
+    typed, fresh = (" ".join(text.split()) for text in (sentence.text, suggest_card_sentence(report, card)))
+    return any(
+        _NUMBER.sub("#", part) in _NUMBER.sub("#", typed) and part not in typed
+        for part in fresh.rstrip(".").split(". ")
+    )
+
+
+def _compute_gain(figure: IndicatorFigure) -> int:
+    return 0 if figure.before is None else figure.value - figure.before
+
+
+def _format_participations(count: int) -> str:
+    return ngettext("{count} participation", "{count} participations", count, shown=format_number(count))
+
+
+def _format_members(count: int) -> str:
+    return ngettext("{count} member", "{count} members", count, shown=format_number(count))
+
+
+def _format_inline_name(figure: IndicatorFigure) -> str:
+    """Return a figure's name for use in a sentence; French month names are lower case."""
+    return figure.name.lower() if figure.indicator.card is ReportCard.MONTHS and get_language() == "fr" else figure.name
+
+
+def _describe_largest(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    card, top = figures[0].indicator.card, max(figure.value for figure in figures)
+    leaders = [figure for figure in figures if figure.value == top]
+    text = format_figure_value(report, leaders[0])
+    if card in SHARE_CARDS:
+        text = f"{_format_members(top)}, {format_secondary_values(card, tuple(figures))[figures.index(leaders[0])]}"
+    elif card is ReportCard.DOMAINS:
+        text = _format_members(top)
+    elif card in (ReportCard.AREAS, ReportCard.MONTHS):
+        text = _format_participations(top)
+    elif card is ReportCard.JOBS:
+        text = ngettext("{count} job represented", "{count} jobs represented", top, shown=format_number(top))
+    names = ", ".join(_format_inline_name(figure) for figure in leaders)
+    if len(leaders) > _MAX_TIED:
+        return ""
+    if len(leaders) > 1:
+        return _("Level in first place: {names} ({figure}).", names=names, figure=text)
+    return _("In first place: {name} ({figure}).", name=names, figure=text)
+
+
+def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    up, down = max(figures, key=_compute_gain), min(figures, key=_compute_gain)
+    parts = []
+    if _compute_gain(up) > 0:
+        parts.append(
+            _(
+                "{kinds} gain {participations}",
+                kinds=format_kind_with_article(up),
+                participations=_format_participations(_compute_gain(up)),
+            )
+        )
+    if _compute_gain(down) < 0:
+        text = _(
+            "{kinds} lose {participations}",
+            kinds=format_kind_with_article(down),
+            participations=_format_participations(-_compute_gain(down)),
+        )
+        if (fewer := (down.before_aside or 0) - (down.aside or 0)) > 0:
+            text += " " + ngettext("for one event fewer", "for {count} events fewer", fewer)
+        parts.append(text)
+    if len(parts) == 2:
+        return _("{one}; {other}.", one=parts[0], other=parts[1])
+    return (
+        f"{parts[0]}."
+        if parts
+        else _(
+            "{kinds} gather most: {participations}.",
+            kinds=format_kind_with_article(figures[0]),
+            participations=_format_participations(figures[0].value),
+        )
+    )
+
+
+def _describe_areas(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    areas = [figure for figure in figures if not figure.key.endswith(_NON_AREA_SUFFIXES)]
+    if areas and _compute_gain(up := max(areas, key=_compute_gain)) > 0:
+        return _(
+            "Largest rise: {place}, with {participations} more than in {year}.",
+            place=up.name,
+            participations=_format_participations(_compute_gain(up)),
+            year=report.compared_label,
+        )
+    return _describe_largest(report, figures)
+
+
+def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    if sum(figure.value > 0 for figure in figures) <= _TOP_MEMBER_COUNT:
+        return _(
+            "The members count {participations} in all.",
+            participations=_format_participations(sum(figure.value for figure in figures)),
+        )
+    share = Fraction(sum(figure.value for figure in figures[:_TOP_MEMBER_COUNT]), report.value("participations"))
+    return _(
+        "The ten members who come most make {share} of the participations.",
+        share=locale_formatting.format_percent(share),
+    )
+
+
+def _describe_absent_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    never = figures[0]
+    text = _("Every member came once at least")
+    if never.value:
+        text = ngettext("{count} member never came", "{count} members never came", never.value)
+    if not never.before:
+        return f"{text}."
+    if never.value:
+        before = ngettext(
+            "there was {count} in {year}", "there were {count} in {year}", never.before, year=report.compared_label
+        )
+    else:
+        before = ngettext(
+            "{count} had not come in {year}", "{count} had not come in {year}", never.before, year=report.compared_label
+        )
+    return _("{one}; {other}.", one=text, other=before)
+
+
+def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
+    """Describe members and jobs: « En 2026, le réseau a réuni 184 adhérents… Ils emploient… »."""
+    members, jobs = report.get("members"), report.get("jobs")
+    assert members is not None
+    text = _("In {year}, the network gathered {members}", year=report.label, members=_format_members(members.value))
+    if (gain := _compute_gain(members)) > 0:
+        text += ", " + _("{count} more than in {year}", count=format_number(gain), year=report.compared_label)
+    elif gain:
+        text += ", " + _("{count} fewer than in {year}", count=format_number(-gain), year=report.compared_label)
+    if jobs is None or not jobs.value:
+        return f"{text}."
+    if jobs.aside == members.value:
+        return f"{text}. " + ngettext(
+            "They employ {count} person (on {day}).",
+            "They employ {count} people (on {day}).",
+            jobs.value,
+            shown=format_number(jobs.value),
+            day=locale_formatting.format_date(report.span.last_on),
+        )
+    return f"{text}. " + ngettext(
+        "They employ {count} person ({basis}, on {day}).",
+        "They employ {count} people ({basis}, on {day}).",
+        jobs.value,
+        shown=format_number(jobs.value),
+        basis=format_figure_basis(report, jobs),
+        day=locale_formatting.format_date(report.span.last_on),
+    )
+
+
+def _describe_trend(_report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    return _(
+        "From {first} in {since} to {last} in {year}.",
+        first=_format_members(figures[0].value),
+        since=figures[0].name,
+        last=format_number(figures[-1].value),
+        year=figures[-1].name,
+    )
+
+
+def _describe_audience(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
+    if not (people := report.value("people")):
+        return ""
+    return ngettext(
+        "{count} person came once at least.",
+        "{count} different people came once at least.",
+        people,
+        shown=format_number(people),
+    )
+
+
+def _describe_volunteering(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
+    hours = report.get("hours")
+    return (
+        _("Time given without pay: {hours}.", hours=format_figure_value(report, hours)) if hours and hours.value else ""
+    )
+
+
+def _describe_committees(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
+    meeting_count, adopted = report.value("sittings"), report.value("resolutions")
+    text = ngettext("The bodies held {count} sitting", "The bodies held {count} sittings", meeting_count)
+    if adopted:
+        text += " " + ngettext("and adopted {count} resolution", "and adopted {count} resolutions", adopted)
+    return f"{text}."
+
+
+def _describe_collection(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
+    rate = report.get("collection")
+    if rate is None or not rate.whole:
+        return ""
+    return _(
+        "{share} of the dues that were called had come in on {day}.",
+        share=format_figure_value(report, rate),
+        day=locale_formatting.format_date(report.span.last_on),
+    )
+
+
+_DESCRIBERS: dict[ReportCard, Callable[[AnnualReport, Sequence[IndicatorFigure]], str]] = {
+    ReportCard.KINDS: _describe_event_kinds,
+    ReportCard.AREAS: _describe_areas,
+    ReportCard.FIRMS: _describe_top_members,
+    ReportCard.COMERS: _describe_absent_members,
+    ReportCard.MEMBERS: _describe_membership,
+    ReportCard.YEARS: _describe_trend,
+    ReportCard.AUDIENCE: _describe_audience,
+    ReportCard.NETWORK: _describe_volunteering,
+    ReportCard.BODIES: _describe_committees,
+    ReportCard.MONEY: _describe_collection,
+}
