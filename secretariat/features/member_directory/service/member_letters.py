@@ -89,8 +89,8 @@ class MemberLettersService(LetterServiceBase):
             has_attached_files,
             load_dossier,
             load_subject_files,
-            load_subjects_by_id,
         )
+        from secretariat.features.privacy.queries.data_subjects import load_subjects_by_id
 
         people = load_subjects_by_id(session, ids, on)
 
