@@ -23,6 +23,7 @@ import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.charters.ui.charter_and_signature_forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
+import secretariat.features.committees.ui.shared.mandates_page
 import secretariat.features.dues.ui.campaign_controller
 import secretariat.features.dues.ui.due_and_payment_side_forms
 import secretariat.features.dues.ui.due_menu
@@ -73,7 +74,7 @@ import secretariat.ui
 import secretariat.ui.shell.help_and_about_dialogs
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.routes import NewsletterRoute
+from secretariat.core.routes import CommitteesRoute, NewsletterRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
@@ -84,7 +85,6 @@ from secretariat.features.charters.commands import RecordLobbyingApproach, Recor
 from secretariat.features.charters.models import CharterSignature
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.dues.commands import (
     CallDues,
     CallMissingDues,
@@ -172,6 +172,7 @@ from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.volunteering.commands import SetHourRate
 from secretariat.features.volunteering.models import VolunteerHours
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.kit.master_detail_page import build_identity_kwargs
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.form_to_command import build_command_from_form
@@ -189,8 +190,8 @@ from tests.helpers.ui import project_forms, rare_forms
 from tests.helpers.ui.every_form import minutes, the_limits
 from tests.helpers.ui.forms import (
     WindowAction,
-    call_on_committees_view,
     call_on_last_agenda_item,
+    call_on_page,
     close_dialogs,
     find_open_form,
     get_meetings_page,
@@ -320,16 +321,17 @@ def edit_in_bodies(which: str) -> Open:
     def opener(window: MainWindow) -> int:
         edited_rows: list[Any] = []
 
-        def edit(view: CommitteesPage) -> None:
-            loaded = view._loaded
-            edited_rows.append(
-                {"bodies": loaded.committees, "mandates": loaded.mandates, "hours": loaded.hours.entries}[which][0]
-            )
-            {"bodies": view._open_committee, "mandates": view._open_mandate, "hours": view._open_hours}[which](
-                edited_rows[0]
-            )
+        def edit(view: Any) -> None:
+            if which == "hours":
+                rows, open_row = view.hours.model.rows, view._open_hours
+            elif which == "mandates":
+                rows, open_row = view._loaded.mandates, view._open_mandate
+            else:
+                rows, open_row = view._loaded.committees, view._open_committee
+            edited_rows.append(rows[0])
+            open_row(rows[0])
 
-        call_on_committees_view(window, edit)
+        call_on_page(window, VolunteerHoursRoute() if which == "hours" else CommitteesRoute(), edit)
         return int(edited_rows[0].id)
 
     return opener
@@ -947,7 +949,7 @@ BLIND = {
     ImportOnlineVotes,
     UnlockAccounts,
     (secretariat.features.member_directory.ui.status_and_headcount_dialogs, ChangeState),
-    (secretariat.features.committees.ui.page, EndMandate),
+    (secretariat.features.committees.ui.shared.mandates_page, EndMandate),
     (secretariat.features.mail.ui.template_list, SetTemplate),
     # Says it under another name.
     RecordTicketPayment,

@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
+from secretariat.core.routes import ChartersRoute, GrantsRoute, Route, YearReportRoute
 from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
@@ -50,19 +50,13 @@ def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signa
     until(opened, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
 
 
-def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened: MainWindow, qtbot: QtBot) -> None:
+def test_the_hours_show_six_rows_in_a_narrow_window(opened: MainWindow, qtbot: QtBot) -> None:
     page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
-    table = page.committees.hours.table
-    until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(3), qtbot)
-    page.committees.hours.figures.clear()  # in some years a remark on the rate takes a row
+    table = page.hours.table
+    until(opened, lambda: table.isVisible() and not table.isColumnHidden(3), qtbot)
+    page.hours.figures.clear()  # in some years a remark on the rate takes a row
     until(opened, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
     assert opened.focusWidget() is table
-    opened.resize(*LAPTOP)
-    until(opened, page.list.isVisible, qtbot)
-    opened.resize(*ENLARGED)
-    until(opened, page.list.isHidden, qtbot)
-    page_at(opened, CommitteesRoute(), ENLARGED)
-    until(opened, page.list.isVisible, qtbot)
 
 
 @pytest.mark.usefixtures("window")
@@ -100,4 +94,4 @@ def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot)
 def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:
     page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
     opened.new_record()
-    until(opened, page.committees.hours_editor.isVisible, qtbot)
+    until(opened, page.hours_editor.isVisible, qtbot)

@@ -23,6 +23,7 @@ import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import (
     AccountingRoute,
+    CommitteesRoute,
     DataRequestsRoute,
     DuesRoute,
     FailedDeliveriesRoute,
@@ -111,6 +112,7 @@ from secretariat.features.tasks.ui.shared.task_and_note_dialogs import (
     open_task_dialog,
 )
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
+from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
@@ -123,8 +125,8 @@ from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (
     FormBuilder,
     WindowAction,
-    call_on_committees_view,
     call_on_last_agenda_item,
+    call_on_page,
     get_meetings_page,
     get_members_page,
     open_charters_page,
@@ -474,11 +476,16 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
             ),
         ),
         (DecisionEditor, in_decisions),
-        (CommitteeEditor, lambda window: call_on_committees_view(window, lambda view: view._open_committee(None))),
-        (MandateEditor, lambda window: call_on_committees_view(window, lambda view: view.new_mandate())),
-        (HoursEditor, lambda window: call_on_committees_view(window, lambda view: view._open_hours(None))),
+        (
+            CommitteeEditor,
+            lambda window: call_on_page(window, CommitteesRoute(), lambda view: view._open_committee(None)),
+        ),
+        (MandateEditor, lambda window: call_on_page(window, CommitteesRoute(), lambda view: view.new_mandate())),
+        (HoursEditor, lambda window: call_on_page(window, VolunteerHoursRoute(), lambda view: view._open_hours(None))),
     ],
-    "meetings, rate": [(RateEditor, lambda window: call_on_committees_view(window, lambda view: view._open_rate()))],
+    "meetings, rate": [
+        (RateEditor, lambda window: call_on_page(window, VolunteerHoursRoute(), lambda view: view._open_rate()))
+    ],
     "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
     "projects": list(projects.FORMS.items()),
     "meetings, election": [(ElectionSetupDialog, an_election)],

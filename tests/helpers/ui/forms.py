@@ -7,9 +7,8 @@ from typing import Any
 
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
-from secretariat.core.routes import ChartersRoute, PressRoute
+from secretariat.core.routes import ChartersRoute, PressRoute, Route
 from secretariat.features.charters.ui.page import ChartersPage
-from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.press.ui.page import PressPage
@@ -59,12 +58,10 @@ def call_on_last_agenda_item(window: MainWindow, call: Callable[[MeetingsPage, A
     call(page, page.view.detail.agenda[-1])
 
 
-def call_on_committees_view(window: MainWindow, call: Callable[[CommitteesPage], Any]) -> None:
-    page = get_meetings_page(window)
-    page.right.setCurrentWidget(page.committees)
-    page.committees.load()
+def call_on_page(window: MainWindow, route: Route, call: Callable[[Any], Any]) -> None:
+    window.go_to(route)
     settle(window)
-    call(page.committees)
+    call(window.current_page())
 
 
 # The form that is open

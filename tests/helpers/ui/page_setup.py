@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import TypeVar
 
 from PySide6.QtWidgets import QApplication
 
@@ -14,8 +15,10 @@ from secretariat.db.store import Store
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext
+from secretariat.ui.page_base import Page
 from secretariat.ui.theme import Theme
 
+P = TypeVar("P", bound=Page)
 Settle = Callable[[], None]
 
 
@@ -59,7 +62,11 @@ def recording_context(app: Application, runner: JobRunner, look: Theme, notice_t
 
 def meetings_page(context: UiContext, settle: Settle) -> Iterator[MeetingsPage]:
     """Yield the Réunions & PV tab with its first meeting loaded."""
-    page = MeetingsPage(context)
+    yield from show_page(MeetingsPage(context), settle)
+
+
+def show_page(page: P, settle: Settle) -> Iterator[P]:
+    """Yield a page, shown at the size of a laptop's window and loaded."""
     page.resize(1366, 640)
     page.show()
     page.activate()

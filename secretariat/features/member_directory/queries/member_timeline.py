@@ -19,6 +19,7 @@ from secretariat.core.locale_formatting import (
     format_time,
 )
 from secretariat.core.routes import (
+    CommitteeRoute,
     CommitteesRoute,
     EventRoute,
     MeetingRoute,
@@ -30,7 +31,9 @@ from secretariat.core.routes import (
 )
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.rules.officer_titles import format_mandate_title
 from secretariat.features.dues.models import Invoice
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
@@ -324,7 +327,10 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[MemberTimel
     query = select(Mandate, Committee, Party.name, Party.civility).join(Committee, Committee.id == Mandate.body_id)
     query = query.join(Party, Party.id == Mandate.person_id).order_by(Mandate.id.desc())
     condition = (Mandate.organisation_id == party_id) | (Mandate.person_id == party_id)
+    if "volunteering" not in load_enabled_features(session):
+        query = query.where(Committee.kind.not_in(JOINABLE_KINDS))
     for mandate, committee, name, civility in session.execute(query.where(condition)):
+        route = CommitteeRoute(committee.id) if committee.kind in JOINABLE_KINDS else CommitteesRoute()
         detail = _join_parts(
             committee.name, format_mandate_title(mandate.function, mandate.title, civility, committee.kind)
         )
@@ -336,7 +342,7 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[MemberTimel
             _("Mandate of {name} begins", name=name),
             detail,
             mandate.starts_on,
-            route=CommitteesRoute(),
+            route=route,
         )
         if mandate.ended_on is not None:
             yield MemberTimelineEntry(
@@ -347,7 +353,7 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[MemberTimel
                 _("Mandate of {name} ends", name=name),
                 _join_parts(detail, mandate.end_reason),
                 mandate.ended_on,
-                route=CommitteesRoute(),
+                route=route,
             )
 
 

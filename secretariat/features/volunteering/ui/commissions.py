@@ -18,8 +18,8 @@ from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.events.rules import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
-from secretariat.features.meetings.ui.decisions_data_and_columns import build_decision_columns
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
+from secretariat.features.meetings.ui.shared.decision_columns import build_decision_columns
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery

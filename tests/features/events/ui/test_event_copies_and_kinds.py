@@ -171,7 +171,7 @@ def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
     window.go_to(CommitteeRoute(body_id=club))
     hands.wait()
     meetings: Any = window.current_page()
-    group = meetings.committees.group
+    group = meetings.group
     assert [(row.name, row.count) for row in group.tables["people"].shown_rows()] == [("Hugo Delmas", 1)]
     assert [row.title for row in group.tables["dates"].shown_rows()] == ["Paie"]
     group.parts.choose("dates")

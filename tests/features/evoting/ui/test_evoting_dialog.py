@@ -26,6 +26,8 @@ from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPromptBar
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
@@ -41,6 +43,7 @@ from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog, press, rec
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import check_in_members, set_assembly_rules
 from tests.helpers.ui.live_meeting import Held, show_live_meeting
+from tests.helpers.ui.page_setup import show_page
 from tests.helpers.ui.windows import settle
 
 ENTER, DELETE = Qt.Key.Key_Return, Qt.Key.Key_Delete
@@ -369,3 +372,22 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
 def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:
     dialog = drop(held.page, held.settle, FILES / "zoom-sondage.csv")
     assert "D’autres peuvent encore voter : chaque ligne compte." in texts(dialog.import_view.bar)
+
+
+@pytest.mark.parametrize("is_on", [True, False])
+def test_meetings_offer_online_voting_only_if_it_is_switched_on(held: Held, is_on: bool) -> None:
+    held.app.association.set_feature_enabled("evoting", is_on)
+    context = held.page.context
+    context.features = held.app.enabled_features
+    for meetings in show_page(MeetingsPage(context), held.settle):
+        meetings.show_record(held.meeting)
+        held.settle()
+        entries = [action.text() for action in meetings.record_actions.build_menu().actions()]
+        assert (any("en ligne" in entry for entry in entries), meetings.acceptDrops()) == (is_on, is_on)
+    for live in show_page(LiveMeetingPage(context), held.settle):
+        live.show_record(held.meeting)
+        held.settle()
+        assert (live.opening.advance.isVisible(), live.acceptDrops()) == (is_on, is_on)
+        held.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=held.meeting, chaired_by="Claire Aubert"))
+        held.settle()
+        assert (live.vote.card.import_button.isVisible(), live.vote.card.allows_import) == (is_on, is_on)

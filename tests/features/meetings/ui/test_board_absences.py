@@ -3,18 +3,22 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import pytest
 from PySide6.QtWidgets import QLabel, QPushButton
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.ui.context import UiContext
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_sample import set_rule
-from tests.helpers.ui.closed_board_meeting import Settle, app, asked, clock, context, notice_texts, page, settle  # noqa: F401
+from tests.helpers.ui.closed_board_meeting import Settle, app, asked, clock, context, notice_texts, settle  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.page_setup import show_page
 
 
 @pytest.fixture
@@ -28,26 +32,30 @@ def meeting(app: Application, clock: FixedClock) -> int:
     return meeting_id
 
 
+@pytest.fixture
+def page(context: UiContext, meeting: int, settle: Settle) -> Iterator[CommitteesPage]:
+    yield from show_page(CommitteesPage(context), settle)
+
+
 def test_a_seat_that_absences_cost_is_listed_with_the_computation_and_the_article(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle
+    page: CommitteesPage, app: Application, meeting: int, settle: Settle
 ) -> None:
     set_rule(app, "absences_limit", 1)
     hugo = next(mandate for mandate in app.committees.mandates() if mandate.person == "Hugo Delmas")
     app.meetings.record_presence(
         RecordPresence(meeting_id=meeting, party_id=hugo.person_id, presence=AttendanceStatus.ABSENT)
     )
-    page.show_committees()
     settle()
-    board = page.committees.board
+    board = page.board
     shown = " ".join(widget.text() for widget in board.findChildren(QLabel))
     assert "Absences sans excuse de Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)" in shown
     assert "le siège à partir de 1 (art. 9)." in shown
-    assert_accessible(page.committees)
-    assert_no_cut_text(page.committees, allow_elided=True)
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
     edit = next(
         widget for widget in board.findChildren(QPushButton) if "Absences sans excuse" in widget.accessibleName()
     )
     edit.click()
     settle()
-    assert page.committees.mandate_editor.person.text().startswith("Hugo Delmas")
-    page.committees.mandate_editor.discard_and_close()
+    assert page.mandate_editor.person.text().startswith("Hugo Delmas")
+    page.mandate_editor.discard_and_close()

@@ -14,8 +14,6 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import MeetingStep
-from secretariat.features.committees.commands import SaveCommittee
-from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
@@ -98,25 +96,6 @@ def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> No
     QTest.keyClicks(page.item_editor.form.fields["title"].control, "Questions diverses")
     assert page.item_editor.form.value("ballot") is Ballot.NONE
     page.item_editor.discard_and_close()
-
-
-def test_who_joins_a_club_is_a_member(page: MeetingsPage, app: Application, settle: Settle) -> None:
-    """MEETINGS-21."""
-    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
-    page.show_committees()
-    settle()
-    page.committees.new_mandate()
-    editor, fields = page.committees.mandate_editor, page.committees.mandate_editor.form.fields
-    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Administrateur", False)
-    editor.body.set_value(club)
-    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Membre", True)
-    fields["person"].control.setText("abeille")
-    editor.submit()
-    settle()
-    assert [mandate.title for mandate in app.committees.mandates()] == ["Membre"]
-    page.committees.board.person_requested.emit(club)
-    assert (editor.body.value(), editor.function.currentText()) == (club, "Membre")
 
 
 def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_theme: Theme, qtbot: QtBot) -> None:

@@ -37,7 +37,7 @@ def choose(window: MainWindow, menu: Any, text: str) -> None:
 def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    app, hours = get_app(opened), page_at(opened, VolunteerHoursRoute()).committees.hours
+    app, hours = get_app(opened), page_at(opened, VolunteerHoursRoute()).hours
     year = app.today.year
     waiting, before = (
         app.service(VolunteeringService).occasions(year),

@@ -1,0 +1,233 @@
+"""Bodies and mandates on screen."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QComboBox, QLabel, QPushButton, QWidget
+
+from secretariat.application import Application
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
+from secretariat.features.committees.ui.page import CommitteesPage
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.ui.context import UiContext
+from tests.helpers.services.meetings_sample import MeetingSample
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.meetings import Settle, app, context, notice_texts, sample, settle  # noqa: F401
+from tests.helpers.ui.page_setup import show_page
+
+
+@pytest.fixture
+def page(context: UiContext, sample: MeetingSample, settle: Settle) -> Iterator[CommitteesPage]:
+    yield from show_page(CommitteesPage(context), settle)
+
+
+def test_a_mandate_is_typed_with_the_person_found_by_organisation(
+    page: CommitteesPage,
+    app: Application,
+    settle: Settle,
+    sample: MeetingSample,
+) -> None:
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    settle()
+    page.new_mandate()
+    editor = page.mandate_editor
+    person = editor.form.fields["person"].control
+    assert isinstance(person, CommitteePersonField)
+    person.setText("abeille")
+    editor.form.set_values({"function": MandateFunction.PRESIDENT, "title": "Présidente"})
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+    editor.submit()
+    settle()
+    (mandate,) = app.committees.mandates()
+    assert (mandate.person, mandate.organisation, mandate.title) == ("Claire Aubert", "Abeille Data", "Présidente")
+    assert [line.person for line in page.model.shown_rows()] == ["Claire Aubert"]
+
+
+def test_nobody_of_that_name_is_said_beside_the_field(
+    page: CommitteesPage,
+    app: Application,
+    settle: Settle,
+) -> None:
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    settle()
+    page.new_mandate()
+    editor = page.mandate_editor
+    person = editor.form.fields["person"].control
+    assert isinstance(person, CommitteePersonField)
+    person.setText("Personne de ce nom")
+    editor.submit()
+    settle()
+    assert editor.form.fields["person"].state == "error"
+    assert app.committees.mandates() == ()
+    editor.discard_and_close()
+
+
+def test_suppr_ends_a_mandate_and_erases_nothing(
+    page: CommitteesPage,
+    app: Application,
+    settle: Settle,
+) -> None:
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    choice = app.committees.person_choices()[0]
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=choice.person_id, starts_on=date(2025, 1, 1)))
+    settle()
+    table = page.table
+    table.setFocus()
+    table.select_id(page.model.shown_rows()[0].id)
+    QTest.keyClick(table, Qt.Key.Key_Delete)
+    settle()
+    (mandate,) = app.committees.mandates()
+    assert mandate.ended_on == date(2027, 6, 1)
+
+
+def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    choice = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=choice.person_id, starts_on=date(2025, 1, 1)))
+    settle()
+    page.new_mandate()
+    editor = page.mandate_editor
+    person = editor.form.fields["person"].control
+    assert isinstance(person, CommitteePersonField)
+    person.set_value(choice)
+    editor.submit()
+    settle()
+    assert "siège déjà" in editor.problems.accessibleName()
+    editor.discard_and_close()
+
+
+def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
+    page: CommitteesPage, app: Application, settle: Settle, sample: MeetingSample
+) -> None:
+    body = app.committees.save_committee(
+        SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD, seats=3, min_seats=2, term_months=36)
+    )
+    choice = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
+    app.committees.save_mandate(
+        SaveMandate(
+            body_id=body,
+            person_id=choice.person_id,
+            organisation_id=choice.organisation_id,
+            starts_on=date(2027, 4, 1),
+            origin=MandateOrigin.CO_OPTED,
+            function=MandateFunction.PRESIDENT,
+        )
+    )
+    settle()
+    board_text = texts(page.board)
+    assert "1 en fonction\u00a0: les statuts en demandent 2 au moins." in board_text
+    assert "À pourvoir à l’assemblée du 17/06/2027\u00a0: 2 sièges (2 déjà vacants)" in board_text
+    assert "Changement de dirigeants du 01/04/2027\u00a0: à déclarer avant le 01/07/2027." in board_text
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+    press(page.board, "Ratifié")
+    press(page.board, "Déclaré")
+    settle()
+    (mandate,) = app.committees.mandates()
+    assert mandate.ratified_on == date(2027, 6, 1)
+    assert app.committees.declarations()[0].declared_on == date(2027, 6, 1)
+    assert "déclaré le 01/06/2027" in texts(page.board)
+
+
+def test_who_sat_on_a_past_day_is_asked_above_the_table(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    first, second, *_others = {person.person_id: person for person in app.committees.person_choices()}.values()
+    for choice, starts_on, ended_on in ((first, date(2016, 6, 1), date(2020, 6, 1)), (second, date(2020, 6, 1), None)):
+        app.committees.save_mandate(
+            SaveMandate(body_id=body, person_id=choice.person_id, starts_on=starts_on, ended_on=ended_on)
+        )
+    settle()
+    page.parts.choose("mandates")
+    page.on.set_value(date(2018, 1, 1))
+    page.load()
+    settle()
+    sat = [line.person for line in page.model.shown_rows() if line.is_sitting]
+    assert sat == [first.name]
+    assert_no_cut_text(page, allow_elided=True)
+    page._show_person(second.name)
+    assert [line.person for line in page.model.shown_rows()] == [second.name]
+
+
+def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    settle()
+    page.new_mandate()
+    editor = page.mandate_editor
+    editor.person.setText("abeille")
+    editor.form.set_values({"function": MandateFunction.CO_PRESIDENT, "signature": SignaturePower.JOINT})
+    editor.submit()
+    settle()
+    (mandate,) = app.committees.mandates()
+    assert mandate.signature is SignaturePower.JOINT
+    shown = texts(page.board)
+    assert "· signature conjointe" in shown
+    assert "personne ne peut engager l’association" in shown
+    page._open_mandate_by_id(mandate.id)
+    editor.form.set_values({"signature": None})
+    editor.submit()
+    settle()
+    assert app.committees.mandates()[0].signature is None
+    assert "signature" not in texts(page.board)
+
+
+def test_in_a_small_window_the_editor_covers_the_list(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    page.resize(880, 460)
+    settle()
+    for part in ("board", "mandates"):
+        page.parts.choose(part)
+        settle()
+        assert_no_cut_text(page, allow_elided=True)
+    page.new_mandate()
+    settle()
+    assert page._parts.isHidden()
+    assert_no_cut_text(page, allow_elided=True)
+    page.mandate_editor.discard_and_close()
+    assert not page._parts.isHidden()
+
+
+def texts(widget: QWidget) -> str:
+    return " ".join(label.text() for label in widget.findChildren(QLabel))
+
+
+def press(widget: QWidget, text: str) -> None:
+    next(button for button in widget.findChildren(QPushButton) if button.text() == text).click()
+
+
+def test_a_body_created_by_mistake_is_deleted_from_its_editor(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    body_id = app.committees.save_committee(SaveCommittee(name="Doublon", kind=CommitteeKind.BUREAU))
+    settle()
+    page.board.committee_requested.emit(body_id)
+    settle()
+    assert_no_cut_text(page, allow_elided=True)
+    page.committee_editor.delete_button.click()
+    settle()
+    assert body_id not in [body.id for body in app.committees.committees()]
+    assert not page.committee_editor.isVisible()
+
+
+def test_commissions_and_clubs_are_neither_shown_nor_offered(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
+    settle()
+    page.new_mandate()
+    options = [box.itemText(index) for box in page.findChildren(QComboBox) for index in range(box.count())]
+    shown = " ".join((texts(page), *options)).lower()
+    assert "conseil" in shown
+    assert "club" not in shown
+    assert "commission" not in shown
+    page.mandate_editor.discard_and_close()

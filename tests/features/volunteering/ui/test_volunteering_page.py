@@ -1,0 +1,139 @@
+"""Commissions, clubs and volunteer hours on screen."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, time
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.routes import CommitteeRoute
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.volunteering.service import VolunteeringService
+from secretariat.features.volunteering.ui.page import VolunteeringPage
+from secretariat.hookspecs.window import find_page
+from secretariat.ui.context import UiContext
+from tests.helpers.services.meetings_sample import MeetingSample
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.meetings import Settle, app, context, notice_texts, sample, settle  # noqa: F401
+from tests.helpers.ui.page_setup import show_page
+
+
+@pytest.fixture
+def page(context: UiContext, sample: MeetingSample, settle: Settle) -> Iterator[VolunteeringPage]:
+    yield from show_page(VolunteeringPage(context), settle)
+
+
+def test_hours_are_typed_and_summed_by_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+    settle()
+    page.parts.choose("hours")
+    page.hours.add.click()
+    editor = page.hours_editor
+    editor.person.setText("abeille")
+    editor.form.restore_draft({"minutes": "2 h 30", "task": "Mise sous pli"})
+    editor.submit()
+    settle()
+    assert [line.row.name for line in page.hours.sums.shown_rows()] == ["Abeille Data"]
+    assert page.header.subtitle.text() == "2\u00a0h\u00a030 données, 1 ligne"
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+
+
+def test_hours_are_given_to_an_event_on_its_day(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+    day = date(2027, 5, 12)
+    event = app.events.create_event(
+        CreateEvent(title="Salon du numérique", starts_on=day, starts=time(9), ends_on=day, ends=time(18))
+    )
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    settle()
+    page.parts.choose("hours")
+    page.hours.add.click()
+    editor = page.hours_editor
+    editor.person.setText("abeille")
+    editor.event_field.set_value(event)
+    editor.event_field.activated.emit(editor.event_field.currentIndex())
+    editor.form.restore_draft({"minutes": "8 h"})
+    assert_no_cut_text(page, allow_elided=True)
+    editor.submit()
+    settle()
+    (entry,) = app.service(VolunteeringService).hours(2027)
+    assert (entry.event, entry.given_on, entry.body_id) == ("Salon du numérique", day, None)
+    page.hours.entry_requested.emit(entry)
+    assert editor.event_field.value() == event
+    editor.form.set_values({"body_id": body})
+    editor.submit()
+    settle()
+    (entry,) = app.service(VolunteeringService).hours(2027)
+    assert (entry.event_id, entry.body_id) == (event, body)
+    assert [line.row.minutes for line in page.hours.sums.shown_rows()] == [480]
+
+
+def test_a_group_is_open_to_every_member_or_by_admission(
+    page: VolunteeringPage, app: Application, settle: Settle
+) -> None:
+    app.committees.save_committee(SaveCommittee(name="Commission Label", kind=CommitteeKind.COMMISSION))
+    settle()
+    assert "Ouverte à tout adhérent" in page.group.about.text()
+    page.group.edit.click()
+    editor = page.committee_editor
+    assert not editor.joining.isHidden()
+    assert "décide de chaque entrée" in editor.joining.message
+    editor.form.set_values({"is_by_admission": True})
+    assert_accessible(page)
+    assert_no_cut_text(page, allow_elided=True)
+    editor.submit()
+    settle()
+    assert [body.name for body in app.committees.committees() if body.is_by_admission] == ["Commission Label"]
+    assert "Sur admission" in page.group.about.text()
+    app.undo()
+    settle()
+    assert "Sur admission" not in page.group.about.text()
+
+
+def test_who_joins_a_club_is_a_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+    """MEETINGS-21."""
+    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
+    settle()
+    page.group.add.click()
+    editor, fields = page.mandate_editor, page.mandate_editor.form.fields
+    assert (editor.body.value(), editor.function.currentText(), fields["signature"].isHidden()) == (
+        club,
+        "Membre",
+        True,
+    )
+    editor.person.setText("abeille")
+    editor.submit()
+    settle()
+    assert [mandate.title for mandate in app.committees.mandates()] == ["Membre"]
+
+
+def test_every_part_fits_a_small_window(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+    app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
+    page.resize(900, 460)
+    for part in ("group", "mandates", "hours"):
+        page.parts.choose(part)
+        settle()
+        assert_no_cut_text(page, allow_elided=True)
+
+
+@pytest.mark.parametrize("is_on", [True, False])
+def test_meetings_offer_commissions_only_if_they_are_followed(
+    context: UiContext, app: Application, sample: MeetingSample, settle: Settle, is_on: bool
+) -> None:
+    club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
+    app.association.set_feature_enabled("volunteering", is_on)
+    context.features = app.enabled_features
+    for meetings in show_page(MeetingsPage(context), settle):
+        meetings.new_record()
+        settle()
+        kinds = meetings.editor.form.fields["kind"].control
+        assert (kinds.findText("Commission") >= 0) is is_on
+        meetings.editor.discard_and_close()
+    assert (club in [body.id for body in app.committees.committees_in_use()]) is is_on
+    assert (find_page(CommitteeRoute(club), context.features) is not None) is is_on
