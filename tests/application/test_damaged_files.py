@@ -57,8 +57,7 @@ from secretariat.features.evoting.rules.import_preview import VoteImportOptions,
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.members.models import Membership
-from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
+from secretariat.features.newsletter.service import NewsletterService, UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from secretariat.features.mail.rules import BounceReason
-from secretariat.features.mail.rules.smtp_reply_classification import classify_bounce
+from secretariat.features.mail.rules.smtp import classify_bounce
 from secretariat.formats.bounce_parser import may_be_bounce, parse_bounce, parse_reply_headers
 from tests.helpers import bounce_samples
 from tests.helpers.bounce_samples import build_raw_report

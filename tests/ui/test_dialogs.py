@@ -32,10 +32,18 @@ from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.grants.ui.attachments import GrantFilesDialog
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
-from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
-from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
-from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
-from secretariat.features.mail.ui.shared.sent_message_dialog import SentMessageDialog, open_sent_message
+from secretariat.features.mail.ui.outbox_actions import (
+    MarkSentDialog,
+    ReturnedLetterDialog,
+    open_mark_sent_dialog,
+    open_returned_letter_dialog,
+)
+from secretariat.features.mail.ui.shared.message_dialogs import (
+    MessageListDialog,
+    SentMessageDialog,
+    open_mailing_recipients,
+    open_sent_message,
+)
 from secretariat.features.meetings.minute_book.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog

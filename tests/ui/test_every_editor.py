@@ -60,8 +60,8 @@ import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.member_directory.ui.status_and_headcount_dialogs
 import secretariat.features.members.ui.category_and_college_settings
 import secretariat.features.members.ui.custom_field_settings
-import secretariat.features.newsletter.ui.block_editor
-import secretariat.features.newsletter.ui.tenders_block
+import secretariat.features.newsletter.ui.blocks
+import secretariat.features.newsletter.ui.page
 import secretariat.features.press.ui.page
 import secretariat.features.privacy.ui.data_requests
 import secretariat.features.privacy.ui.retention_and_erasure
@@ -548,7 +548,7 @@ EDITORS = (
         opener=edit_in_bodies("hours"),
     ),
     Edited(
-        form_source=secretariat.features.newsletter.ui.tenders_block,
+        form_source=secretariat.features.newsletter.ui.blocks,
         tab="mail",
         kind=Tender,
         typed="title",
@@ -969,7 +969,7 @@ BLIND = {
     SetHourRate,
     SetStatute,
     LinkScaleResolution,
-    (secretariat.features.newsletter.ui.block_editor, SetBlock),
+    (secretariat.features.newsletter.ui.page, SetBlock),
     (secretariat.features.meetings.ui.minutes.fact_actions, WriteResolution),
     # One fact of a sitting, told whole: the last to tell it is believed.
     CorrectEarlierRound,

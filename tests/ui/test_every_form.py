@@ -36,8 +36,7 @@ from secretariat.features.dues.ui.payment_batch_optional_fields import OtherMemb
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_bracket_editor import BracketRow
-from secretariat.features.mail.ui.account_dialog import MailAccountDialog
-from secretariat.features.mail.ui.eml_drafts_folder_picker import DraftsFolderForm
+from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
 from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog

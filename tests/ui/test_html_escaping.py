@@ -25,7 +25,7 @@ from PySide6.QtWidgets import (
 )
 from sqlalchemy import String, Text
 
-import secretariat.features.mail.ui.composer.email_body_viewer
+import secretariat.features.mail.ui.composer.preview
 import secretariat.ui
 import secretariat.ui.shell.main_window_menus
 from secretariat import bootstrap
@@ -195,6 +195,6 @@ def test_every_menu_shows_names_as_they_are() -> None:
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     """What is painted makes its own tooltips, where the pointer of a walk does not come."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
-    assert find_modules(markup, UI) == {secretariat.features.mail.ui.composer.email_body_viewer}, (
+    assert find_modules(markup, UI) == {secretariat.features.mail.ui.composer.preview}, (
         "which reads its own marks of bold"
     )

@@ -37,9 +37,9 @@ import secretariat.features.evoting.files
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service.dossier_files_and_answers
 import secretariat.features.grants.ui.attachments
-import secretariat.features.mail.resend_guard
-import secretariat.features.mail.ui.composer.sending
-import secretariat.features.mail.ui.shared.sent_message_dialog
+import secretariat.features.mail.sender
+import secretariat.features.mail.ui.shared.composer_page
+import secretariat.features.mail.ui.shared.message_dialogs
 import secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.meeting_actions
@@ -76,7 +76,7 @@ from secretariat.db.verified_copy import copy_database
 from secretariat.demo.build import remove_old_demo
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.models import Association
-from secretariat.features.mail.ui.composer.preview_rendering import read_mail_attachment
+from secretariat.features.mail.mail_merge import read_mail_attachment
 from secretariat.features.members.models import Category
 from secretariat.formats.table_reader import read_table
 from tests.helpers.discovery import (
@@ -86,7 +86,7 @@ from tests.helpers.external_reader import count_entries_externally, holds_file_l
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
-    secretariat.features.mail.resend_guard: "the numbers of what left this seat, in its own folder",
+    secretariat.features.mail.sender: "the numbers of what left this seat, in its own folder",
     secretariat.features.association.default_letter_texts: "the texts of the program",
     secretariat.core.sandbox: "the lines between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
@@ -126,8 +126,8 @@ OPENERS = {
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",
     secretariat.ui.icons: "the icons of the program",
-    secretariat.features.mail.ui.composer.sending: "letters that were just written",
-    secretariat.features.mail.ui.shared.sent_message_dialog: "a file that went with a message",
+    secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
+    secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",
     secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
     secretariat.features.member_directory.ui.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",

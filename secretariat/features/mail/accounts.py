@@ -15,7 +15,7 @@ from secretariat.core.credentials import forget_password, get_password, save_pas
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.mail.rules.smtp_providers import (
+from secretariat.features.mail.rules.smtp import (
     Encryption,
     MailProvider,
     find_provider_by_domain,

@@ -144,7 +144,7 @@ def _open_account(window: QWidget, context: UiContext, _route: MailAccountRoute)
 
 
 def _import_email(context: UiContext, file: Path) -> None:
-    from secretariat.features.mail.ui.bounce_and_unsubscribe_import import import_dropped_email
+    from secretariat.features.mail.ui.bounces_and_unsubscribes import import_dropped_email
 
     import_dropped_email(context, file)
 

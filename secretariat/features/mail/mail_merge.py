@@ -7,13 +7,16 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
+from mimetypes import guess_type
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.features.mail.accounts import send_test
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
@@ -24,7 +27,7 @@ from secretariat.features.members.rules import Channel
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
-from secretariat.pdf.merge_and_sanitize import is_pdf
+from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
@@ -196,3 +199,18 @@ def send_test_email(
     with account.create_smtp_connection() as connection:
         send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
     return account.address
+
+
+def read_mail_attachment(path: Path) -> MailAttachment:
+    """Read a file to attach. Raises ``UserError`` if it is unreadable, too large or a damaged PDF."""
+    try:
+        content = read_user_file(path, MAX_ATTACHMENT_SIZE)
+    except OSError as error:
+        raise UserError(N_("“{name}” cannot be read: {reason}"), name=path.name, reason=error.strerror) from error
+    check_attachment_size(content, path.name)
+    file = MailAttachment(
+        name=path.name, content=content, media_type=guess_type(path.name)[0] or "application/octet-stream"
+    )
+    if file.is_pdf and not sanitize_pdf(content):
+        raise UserError(N_("“{name}” cannot be opened: it is damaged, or no PDF. Choose another copy."), name=path.name)
+    return file

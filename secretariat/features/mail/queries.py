@@ -33,7 +33,7 @@ from secretariat.features.mail.rules import (
     MessageState,
     StaleReason,
 )
-from secretariat.features.mail.rules.smtp_reply_classification import classify_bounce, is_unknown_recipient_reply
+from secretariat.features.mail.rules.smtp import classify_bounce, is_unknown_recipient_reply
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
@@ -42,6 +42,12 @@ from secretariat.features.members.rules import Channel, ContactRoleKind
 TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"
 _MAX_RESULTS = 50
 _TRANSIENT_BOUNCES = frozenset({BounceReason.FULL, BounceReason.OTHER})
+_FILE = MessageFile.__table__.c
+_PARTS = (
+    select(*_FILE)
+    .where(_FILE.message_id.between(bindparam("first"), bindparam("last")))
+    .order_by(_FILE.message_id, _FILE.position)
+)
 
 
 @cache_statement
@@ -253,14 +259,6 @@ def load_current_addresses(
                     reader.email if message.channel is Channel.EMAIL else "\n".join(reader.address_lines)
                 )
     return addresses
-
-
-_FILE = MessageFile.__table__.c
-_PARTS = (
-    select(*_FILE)
-    .where(_FILE.message_id.between(bindparam("first"), bindparam("last")))
-    .order_by(_FILE.message_id, _FILE.position)
-)
 
 
 def load_message_files(session: Session, message: Message) -> Sequence[Any]:

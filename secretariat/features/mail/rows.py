@@ -139,6 +139,10 @@ class MailAttachment:
     content: bytes
     media_type: str = "application/pdf"
 
+    @property
+    def is_pdf(self) -> bool:
+        return self.media_type == "application/pdf"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutgoingMessage:

@@ -5,21 +5,25 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from contextvars import Context
 from datetime import datetime, timedelta
+from hashlib import sha256
+from typing import BinaryIO
 from urllib.parse import quote
 
+from secretariat.core.atomic_write import write_atomically
 from secretariat.core.clock import Clock
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.user_dirs import sent_mail_log_file
 from secretariat.features.mail.accounts import MailAccount, build_account_error
 from secretariat.features.mail.hookspecs import find_mailing_kinds
-from secretariat.features.mail.resend_guard import SentMailLog
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult
 from secretariat.features.mail.rules import COPY_MAILING_KIND, MessageState, SendingHaltReason
-from secretariat.features.mail.rules.smtp_providers import find_provider_by_smtp_server
-from secretariat.features.mail.rules.smtp_reply_classification import BAD_ADDRESS_REPLY
+from secretariat.features.mail.rules.smtp import BAD_ADDRESS_REPLY, find_provider_by_smtp_server
 from secretariat.features.mail.service import OutboxService
 from secretariat.features.mail.service.send_attempts import SendOutcome
 from secretariat.formats.eml_writer import (
@@ -37,6 +41,7 @@ from secretariat.net.smtp_client import (
     SmtpResult,
 )
 
+_MAX_ENTRIES = 20_000
 _HALTS = {
     MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),
     MailConnectionFault.PASSWORD: (SendingHaltReason.PASSWORD, 60),
@@ -44,6 +49,43 @@ _HALTS = {
 }
 """By connection fault, the reason for pausing delivery and the minutes before the next attempt."""
 _MAX_PACE_S = 60
+
+
+class SentMailLog:
+    """Keep the hashes of the last 20,000 Message-IDs sent from this workstation.
+
+    File errors are ignored: the outbox is then the only record.
+    """
+
+    def __init__(self) -> None:
+        self._file, lines = sent_mail_log_file(), list[bytes]()
+        with suppress(OSError, InfrastructureError):
+            ensure_folder(self._file.parent)
+            lines = self._file.read_bytes().splitlines(keepends=True)
+            if len(lines) > 2 * _MAX_ENTRIES:
+                with write_atomically(self._file) as shorter:
+                    shorter.write_bytes(b"".join(lines[-_MAX_ENTRIES:]))
+        self._lines = set(lines)
+        self._stream: BinaryIO | None = None
+
+    def close(self) -> None:
+        """Close the log file. Writes are unbuffered, so every id is already saved."""
+        if self._stream is not None:
+            with suppress(OSError):
+                self._stream.close()
+
+    def __contains__(self, message_id: str) -> bool:
+        return _hash_line(message_id) in self._lines
+
+    def add(self, message_id: str) -> None:
+        """Record that a server accepted, or may have accepted, the e-mail with this ``Message-ID``."""
+        with suppress(OSError):
+            self._stream = self._stream or self._file.open("ab", buffering=0)
+            self._stream.write(_hash_line(message_id))
+
+
+def _hash_line(message_id: str) -> bytes:
+    return sha256(message_id.encode()).hexdigest()[:24].encode() + b"\n"
 
 
 class MailSender:

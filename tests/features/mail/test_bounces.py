@@ -115,7 +115,7 @@ def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: App
     box = serve(messages={2: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])})
     assert len(app.mail_reader.read().messages) == 1
     assert app.mail_reader.read().messages == []
-    assert BounceAndUnsubscribeScanner(app).read().messages == []
+    assert BounceAndUnsubscribeScanner(app.outbox, app.accounts, app.clock).read().messages == []
     box.messages[5] = build_raw_report(bounce_samples.POSTFIX, numbers["Bourdon"])
     (row,) = app.mail_reader.read().messages
     assert (row.name, box.opened) == ("Bourdon", [2, 5])

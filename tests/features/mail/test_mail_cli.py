@@ -16,7 +16,7 @@ from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import load_settings
 from secretariat.features.mail import accounts
-from secretariat.features.mail.rules.smtp_providers import MailProvider
+from secretariat.features.mail.rules.smtp import MailProvider
 from secretariat.features.mail.sender import MailSender
 from secretariat.net import imap_mailbox_reader
 from tests.helpers.bounce_samples import POSTFIX, build_raw_report

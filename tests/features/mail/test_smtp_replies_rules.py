@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.features.mail.rules import BounceReason
-from secretariat.features.mail.rules.smtp_reply_classification import classify_bounce, is_unknown_recipient_reply
+from secretariat.features.mail.rules.smtp import classify_bounce, is_unknown_recipient_reply
 
 
 @pytest.mark.parametrize(

@@ -24,8 +24,12 @@ from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBl
 from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.rules import BlockKind, IssueState, standard_block_id
-from secretariat.features.newsletter.service import IssueChangedError, IssueSentError, NewsletterService
-from secretariat.features.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
+from secretariat.features.newsletter.service import (
+    IssueChangedError,
+    IssueSentError,
+    NewsletterService,
+    UnknownReaderError,
+)
 from secretariat.formats.eml_writer import Attachment, ComposedMail, build_eml_bytes
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.proofreading import extract_pdf_text

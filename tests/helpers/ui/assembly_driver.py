@@ -22,8 +22,8 @@ from secretariat.core.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
-from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage

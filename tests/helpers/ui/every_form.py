@@ -8,13 +8,7 @@ from datetime import date, time
 from decimal import Decimal
 from typing import Any
 
-from PySide6.QtWidgets import (
-    QComboBox,
-    QLineEdit,
-    QPlainTextEdit,
-    QPushButton,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
 import secretariat.features.bank.ui.split_editor
 import secretariat.features.events.ui.registration_and_ticket_forms
@@ -65,7 +59,7 @@ from secretariat.features.grants.ui.application_and_step_forms import open_grant
 from secretariat.features.grants.ui.expense_form import open_expense_form
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
+from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
@@ -100,8 +94,8 @@ from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
-from secretariat.features.newsletter.ui.tenders_block import TenderForm
 from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute

@@ -63,8 +63,7 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document, load_previous_messages
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules import UNDELIVERED_STATES
-from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.mail.service.optional_attachment_builders import build_previous_documents_enclosure
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_previous_documents_enclosure
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee

@@ -1,22 +1,101 @@
-"""Load the data common to all types of letters."""
+"""Load the data and the optional enclosures common to all types of letters."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import io
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from functools import cache
 from typing import Any
 
+from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_iban
+from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rows import AssociationDetail, Stationery
 from secretariat.features.mail.correspondence import LETTER
-from secretariat.features.mail.rows import Enclosure
-from secretariat.features.mail.service.optional_attachment_builders import (
-    build_bank_details_enclosure,
-    build_card_enclosure,
-)
+from secretariat.features.mail.queries import load_personal_document
+from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import TemplateType
-from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.queries.membership_cards import format_card_year, load_cards_draft
+from secretariat.features.members.rows import CardRow, CardsDraft, MemberAddressee
+from secretariat.pdf.bulk_letter_writer import build_letter_pdfs
+from secretariat.pdf.letter_content import Letter, PaymentInstructions
+
+
+def build_card_enclosure(store: Store, association: AssociationDetail, on: date) -> Enclosure:
+    """Build the enclosure with each active member's card for the year of a date; off by default."""
+    label = _("Membership card {year}", year=format_card_year(association, on))
+
+    @cache
+    def load_cards() -> tuple[CardsDraft, dict[int, CardRow]]:
+        with store.read() as unit:
+            draft = load_cards_draft(unit.session, on)
+        return draft, {row.party_id: row for row in draft.cards}
+
+    def make(party_id: int) -> tuple[MailAttachment, ...]:
+        from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
+        from secretariat.features.members.membership_card_pdf import write_card
+
+        draft, rows = load_cards()
+        if party_id not in rows:
+            return ()
+        page = io.BytesIO()
+        write_card(page, build_card_issuer(draft), build_membership_card(draft, rows[party_id]))
+        return (
+            MailAttachment(name=f"{safe_file_name(f'{label} - {rows[party_id].name}')}.pdf", content=page.getvalue()),
+        )
+
+    return Enclosure(key="card", label=label, is_selected=False, make=make)
+
+
+def build_bank_details_enclosure(stationery: Stationery) -> tuple[Enclosure, ...]:
+    """Build the enclosure with the association's bank details; off by default, empty without an IBAN."""
+    association, label = stationery.association, _("Bank details of the association")
+
+    @cache
+    def build_file() -> MailAttachment:
+        lines = (
+            (_("Account holder"), association.account_holder or association.name),
+            (_("IBAN"), format_iban(association.iban)),
+            (_("BIC"), association.bic),
+        )
+        letter = Letter(
+            subject=label, parts=(PaymentInstructions(title=association.name, lines=tuple(filter(all, lines))),)
+        )
+        (content,) = build_letter_pdfs(
+            build_letterhead(association, stationery.logo), (letter,), lambda item: item, title=label
+        )
+        return MailAttachment(name=f"{safe_file_name(label)}.pdf", content=content)
+
+    enclosure = Enclosure(
+        key="bank", label=label, is_personal=False, is_selected=False, make=lambda _party_id: (build_file(),)
+    )
+    return (enclosure,) if association.iban else ()
+
+
+def build_previous_documents_enclosure(
+    store: Store, label: str, messages: Mapping[int, Sequence[int]]
+) -> tuple[Enclosure, ...]:
+    """Build the enclosure that attaches again the exact documents sent with earlier messages.
+
+    ``messages`` maps party ids to message ids; if it is empty, so is the result.
+    """
+
+    def make(party_id: int) -> tuple[MailAttachment, ...]:
+        with store.read() as unit:
+            return tuple(
+                filter(
+                    None,
+                    (load_personal_document(unit.session, message_id) for message_id in messages.get(party_id, ())),
+                )
+            )
+
+    return (Enclosure(key="sent", label=label, detail=_("The one that each was sent"), make=make),) if messages else ()
 
 
 class LetterServiceBase(BaseService):

@@ -28,7 +28,7 @@ from secretariat.features.mail.rules import (
     MessageState,
     StaleReason,
 )
-from secretariat.features.mail.rules.smtp_reply_classification import TOO_LARGE_REPLY
+from secretariat.features.mail.rules.smtp import TOO_LARGE_REPLY
 from secretariat.features.mail.service.outbox_service_base import (
     OutboxBase,
     build_message_columns,

@@ -41,11 +41,7 @@ from secretariat.features.mail.rules import (
     MessageState,
     StaleReason,
 )
-from secretariat.features.mail.rules.smtp_reply_classification import (
-    BAD_ADDRESS_REPLY,
-    TOO_LARGE_REPLY,
-    classify_bounce,
-)
+from secretariat.features.mail.rules.smtp import BAD_ADDRESS_REPLY, TOO_LARGE_REPLY, classify_bounce
 from secretariat.features.mail.service.outbox_service_base import (
     OutboxBase,
     build_message_columns,

@@ -24,7 +24,7 @@ from secretariat.features.mail import queries
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import ClaimedEmail
 from secretariat.features.mail.rules import QUEUED_STATES, MessageState, StaleReason
-from secretariat.features.mail.rules.smtp_reply_classification import compute_retry_time
+from secretariat.features.mail.rules.smtp import compute_retry_time
 from secretariat.features.mail.service.outbox_service_base import OutboxBase
 
 _SENDING_TIMEOUT = timedelta(minutes=3)  # after this an e-mail is uncertain, although the reply may still arrive
@@ -33,6 +33,24 @@ _PREFETCH_COUNT = 32
 
 SendOutcome = tuple[str, MessageState, str]
 """The ``Message-ID`` of an e-mail, its resulting state and the server's reply."""
+_COLUMNS = Message.__table__.c
+_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a message, to be looked at
+_UPDATE_MESSAGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
+# Built once, because building the statement takes longer than executing it.
+_UPDATE_STATE = (
+    _UPDATE_MESSAGE.where(
+        _COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other")))
+    )
+    .values(
+        state=bindparam("to"),
+        state_at=bindparam("at"),
+        attempts=_COLUMNS.attempts + bindparam("more"),
+        reply=bindparam("said"),
+        next_at=bindparam("again"),
+        sent_on=bindparam("left"),
+    )
+    .returning(_COLUMNS.mailing_id)
+)
 
 
 class SendQueueActions(OutboxBase):
@@ -265,23 +283,5 @@ def _build_claim_statements(state: MessageState) -> tuple[Select[Any], Update]:
     return query, claim.returning(*_COLUMNS)
 
 
-_COLUMNS = Message.__table__.c
-_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a message, to be looked at
-_UPDATE_MESSAGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
 # One query per state, so that the next e-mail is found without scanning the whole queue.
 _CLAIM_STATEMENTS = tuple(map(_build_claim_statements, (MessageState.WAITING, MessageState.LATER)))
-# Built once, because building the statement takes longer than executing it.
-_UPDATE_STATE = (
-    _UPDATE_MESSAGE.where(
-        _COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other")))
-    )
-    .values(
-        state=bindparam("to"),
-        state_at=bindparam("at"),
-        attempts=_COLUMNS.attempts + bindparam("more"),
-        reply=bindparam("said"),
-        next_at=bindparam("again"),
-        sent_on=bindparam("left"),
-    )
-    .returning(_COLUMNS.mailing_id)
-)

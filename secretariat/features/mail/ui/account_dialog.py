@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
+from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, QUrl, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.user_dirs import documents_folder
 from secretariat.features.mail.accounts import (
     AccountTestStep,
     Encryption,
@@ -26,17 +28,20 @@ from secretariat.features.mail.accounts import (
     verify_mail_account,
 )
 from secretariat.features.mail.rules import SendingHaltReason
-from secretariat.features.mail.ui.account_troubleshooting_panel import AccountTestPanel
 from secretariat.features.mail.ui.composer.sender_selection import DRAFTS, SenderSettings
-from secretariat.features.mail.ui.eml_drafts_folder_picker import DraftsFolderForm
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.icons import set_icon
+from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    ThemedIcon,
     add_page,
     button,
+    clear_layout,
     column,
     divider_line,
     label,
@@ -49,13 +54,176 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 
+GOOGLE_APP_PASSWORDS_URL = "https://myaccount.google.com/apppasswords"
+_TOP = Qt.AlignmentFlag.AlignTop
 _SIZE, _LEFT_WIDTH = QSize(888, 520), 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _DEFAULT_PORT = 465
 _SERVER_FIELDS = ("server", "port", "encryption", "username", "incoming")
+
+
+class AccountTestPanel(Panel):
+    """Show the progress of the account test, or one page of advice."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("window", margins=(24, 18, 24, 18), spacing=14, parent=parent)
+        self.title = label("", "sub")
+        self._lines = column(spacing=14)
+        self.progress_label = label(_("Trying…"), "muted")
+        self.add(self.title, self._lines, self.progress_label, None)
+        self.show_intro()
+
+    def _set_page(self, title: str, *parts: QWidget) -> None:
+        self.title.setText(title)
+        self.progress_label.hide()
+        clear_layout(self._lines)
+        self._add(*parts)
+
+    def _add(self, *parts: QWidget) -> None:
+        for part in parts:
+            self._lines.addWidget(part)
+
+    def show_intro(self) -> None:
+        """Explain the account test before it has run."""
+        self._set_page(
+            _("Check"),
+            label(
+                _("The program finds the server, tries the password, then sends a test to the address itself."),
+                "muted",
+                wrap=True,
+            ),
+        )
+
+    def start_progress(self) -> None:
+        """Clear the panel and show that the test is running."""
+        self._set_page(_("Check"))
+        self.progress_label.show()
+
+    def add_success(self, done: str, detail: str = "") -> None:
+        """Add a line for a test step that succeeded."""
+        labels = [label(done, "medium"), *([label(detail, "small", wrap=True)] if detail else [])]
+        self._add(
+            wrap_layout(row((ThemedIcon("checkcircle", "ok_fill"), _TOP), (column(*labels, spacing=1), 1), spacing=10))
+        )
+
+    def add_failure(self, reason: str) -> None:
+        """End the progress display with the reason why the test failed."""
+        self.progress_label.hide()
+        self._add(wrap_layout(row((ThemedIcon("errorc", "bad"), _TOP), (label(reason, wrap=True), 1), spacing=10)))
+
+    def show_inbox_prompt(self) -> None:
+        """Ask the user to check that the test e-mail arrived."""
+        self.progress_label.hide()
+        card = CardPanel(margins=(16, 12, 16, 12), spacing=2)
+        card.add(
+            label(_("Look into your mailbox"), "strong"),
+            label(_("The message is called “Secrétariat test”. Look among the unwanted ones too."), wrap=True),
+        )
+        self._add(card)
+
+    def show_google_help(self) -> None:
+        """Explain how to create the app password that Google requires."""
+        page = button(_("Open"), icon="globe", on=self._open_google, compact=True)
+        self._set_page(
+            _("Ask Google for a password"),
+            label(
+                _("The one of the mailbox is not enough any more. Google gives one of 16 letters to each program."),
+                wrap=True,
+            ),
+            _build_numbered_step(1, _("Open the page “App passwords”."), page),
+            _build_numbered_step(2, _("Type “Secrétariat”, then “Create”.")),
+            _build_numbered_step(3, _("Paste the 16 letters in the place of the password.")),
+            ResultStrip(
+                "info", _("The page does not exist?"), _("Turn on the two-step verification of the account first.")
+            ),
+        )
+
+    def _open_google(self) -> None:
+        open_external_url(QUrl(GOOGLE_APP_PASSWORDS_URL), lambda: self._add(label(GOOGLE_APP_PASSWORDS_URL, wrap=True)))
+
+    def show_microsoft_help(self, prefer_drafts: Callable[[], object]) -> None:
+        """Explain that Microsoft requires a web sign-in, which is not supported, and offer drafts."""
+        self._set_page(
+            _("Microsoft no longer accepts passwords"),
+            label(
+                _(
+                    "Your organisation may allow them again: ask who looks after its mailboxes for “authenticated "
+                    "SMTP”."
+                ),
+                wrap=True,
+            ),
+            label(_("Until then Secrétariat prepares the messages, and Outlook sends them."), wrap=True),
+            wrap_layout(row(button(_("Prepare drafts"), icon="file", on=prefer_drafts), None)),
+        )
+
+    def show_not_received_help(
+        self, *, again: Callable[[], object], settings: Callable[[], object], drafts: Callable[[], object]
+    ) -> None:
+        """List the remedies for a test e-mail that did not arrive, the most likely first."""
+        self._set_page(
+            _("Nothing received?"),
+            _build_numbered_step(1, _("Look among the unwanted messages, then wait for two minutes.")),
+            _build_numbered_step(
+                2, _("Have the test sent once more."), button(_("Send again"), on=again, compact=True)
+            ),
+            _build_numbered_step(
+                3, _("Compare with what your host tells."), button(_("Settings"), on=settings, compact=True)
+            ),
+            _build_numbered_step(4, _("Or let your mail program send."), button(_("Drafts"), on=drafts, compact=True)),
+        )
+
+    def explain_drafts(self) -> None:
+        """Explain how to send draft files with a mail client."""
+        self._set_page(
+            _("How it works"),
+            _build_numbered_step(1, _("The messages are ready, each with its attachments and one address.")),
+            _build_numbered_step(2, _("A double click opens each of them: read it again, send it.")),
+            _build_numbered_step(3, _("In Courrier, tick those that have left.")),
+            ResultStrip("warn", _("Nothing counts as sent"), _("Until you say that it has left.")),
+        )
+
+
+def _build_numbered_step(number: int, text: str, *buttons: QPushButton) -> QWidget:
+    aligned: Sequence[tuple[QWidget, Qt.AlignmentFlag]] = [(widget, _TOP) for widget in buttons]
+    return wrap_layout(
+        row((Pill(str(number), "accent", small=True), _TOP), (label(text, wrap=True), 1), *aligned, spacing=10)
+    )
+
+
+class DraftsFolderForm(FormWidget):
+    """Let the user choose the drafts folder, by default inside the documents folder."""
+
+    def __init__(self, senders: SenderSettings) -> None:
+        super().__init__()
+        self._senders = senders
+        self._path = QLineEdit(readOnly=True)
+        field = self.add("folder", _("Folder"), self._path, help=_("One .eml file for each person, by name."))
+        self.choose = button(_("Choose…"), "link", on=self._choose, compact=True)
+        field.add_link(self.choose)
+        self.finish()
+        self._set_folder(senders.folder or documents_folder() / "Secrétariat" / _("Drafts"))
+
+    def _set_folder(self, folder: Path) -> None:
+        self._folder = folder
+        self._path.setText(" › ".join(folder.parts[-3:]))
+        self._path.setToolTip(str(folder))
+
+    def _choose(self) -> None:
+        if (folder := ask_folder(self, _("Folder for the drafts"))) is not None:
+            self._set_folder(folder)
+
+    def save_folder(self) -> bool:
+        """Create the drafts folder and save it for this workstation; on failure show why and return false."""
+        try:
+            self._senders.set_folder(self._folder)
+        except SecretariatError as error:
+            self.set_error("folder", str(error))
+            return False
+        return True
 
 
 class MailAccountButton(QPushButton):

@@ -1,4 +1,4 @@
-"""Run outbox operations for the « Courrier » screens."""
+"""Act on mailings: resend, pause, withdraw or print them, and record posted or returned letters."""
 
 from __future__ import annotations
 
@@ -7,24 +7,43 @@ from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import SEND_DELAY_S, MessageState
-from secretariat.features.mail.ui.composer.footer_text import format_queued_notice
+from secretariat.features.mail.rules import SEND_DELAY_S, MessageState, ReturnReason
+from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.mail.ui.shared.delivery_status_text import format_queued_notice
+from secretariat.features.mail.ui.table_columns import build_delivery_columns, build_message_search_key
 from secretariat.features.members.commands import EditContact, EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import Notice, UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.widgets.basic_controls import label, row
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
+_MARK_SENT_SIZE = QSize(640, 600)
+_MANUAL_STATES = (MessageState.PRINTED, MessageState.DRAFTED)
+_RETURNED_LETTER_SIZE = QSize(600, 560)
+_SEARCH_DELAY_MS = 150
 
 
 class MailingActions(QObject):
@@ -151,3 +170,159 @@ def save_address_correction(app: Application, command: EditMember | EditContact)
         app.members.edit_contact(command)
     else:
         app.members.edit_member(command)
+
+
+class MarkSentDialog(ModalDialog):
+    """Ask which letters and drafts were sent, and when; all are ticked initially."""
+
+    def __init__(self, parent: QWidget, context: UiContext, mailing_id: int) -> None:
+        super().__init__(parent, _("What has left?"), _("Untick what is still here."), size=_MARK_SENT_SIZE)
+        self._context, self._mailing_id = context, mailing_id
+        self.day = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.search = SearchField(_("Name"), widths=(200, 280))
+        self.model = RowTableModel(
+            (checkbox_column(), *build_delivery_columns(context.to_local_time, context.today)),
+            search=build_message_search_key,
+        )
+        self.table = RowTableView(self.model, row_height=44, lead=0, name=_("Letters and drafts"), keeps_ticks=True)
+        self.search.connect_table(self.table)
+        self._date_row = FieldRow(_("Left on"), self.day)
+        self.body.addLayout(row((self._date_row, 1), (FieldRow(_("Find"), self.search), 1), spacing=16))
+        self.body.addWidget(wrap_in_card(self.table), 1)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.record = self.add_button("", "primary", icon="check", on=self._record, is_default=True)
+        self.table.selection_count.connect(self._update_button)
+        self.table.setFocus()
+        self._live = LiveQuery(self, context, lambda app: app.outbox.messages(mailing_id), self._show)
+
+    def _show(self, messages: tuple[MessageRow, ...]) -> None:
+        is_first = not self.model.rows
+        self.model.replace([message for message in messages if message.state in _MANUAL_STATES])
+        if is_first:
+            self.table.selectRow(0)  # Space needs a current row to untick
+            self.table.selectAll()
+        self._update_button(len(self.table.selected_rows()))
+
+    def _update_button(self, count: int) -> None:
+        self.record.setText(ngettext("Note {count} as gone", "Note {count} as gone", count))
+        self.record.setEnabled(bool(count))
+
+    def _record(self) -> None:
+        try:
+            day = self.day.checked_value()
+        except UserError as error:
+            self._date_row.set_state("error", str(error))
+            self.day.setFocus()
+            return
+        app, message_ids = self._context.opened, [message.id for message in self.table.selected_rows()]
+        act(
+            self._context,
+            lambda _progress: app.outbox.mark_sent(self._mailing_id, on=day, message_ids=message_ids),
+            on_done=lambda _none: self.accept(),
+            on_refused=self._show_error,
+            owner=self,
+        )
+
+    def _show_error(self, error: UserError) -> None:
+        self._date_row.set_state("error", str(error))
+
+
+def open_mark_sent_dialog(parent: QWidget, context: UiContext, mailing_id: int) -> MarkSentDialog:
+    """Open the dialog that marks some of a mailing's letters or drafts as sent."""
+    dialog = MarkSentDialog(parent, context, mailing_id)
+    dialog.open()
+    return dialog
+
+
+class ReturnedLetterDialog(ModalDialog, ScanHandler):
+    """Record returned letters. The dialog stays open because several usually arrive together."""
+
+    def __init__(self, parent: QWidget, context: UiContext) -> None:
+        hint = _("Type a name, or scan the code of a paper inside.")
+        super().__init__(parent, _("Letter returned"), hint, size=_RETURNED_LETTER_SIZE)
+        self._context = context
+        self.search = SearchField(_("Name or code"), delay=_SEARCH_DELAY_MS)
+        self.model = RowTableModel(self._build_columns(), search=lambda _row: "")
+        self.table = RowTableView(self.model, row_height=44, lead=12, name=_("Letters posted"))
+        self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        self.reason = SegmentedControl(
+            [(reason.value, _(reason.label)) for reason in ReturnReason], name=_("Why"), stretch=True
+        )
+        self.status_label = label("", "small", wrap=True)
+        self._field = FieldRow(_("Letter"), self.search)
+        self.body.addWidget(self._field)
+        self.body.addWidget(wrap_in_card(self.table), 1)
+        self.body.addWidget(FieldRow(_("Why it came back"), self.reason))
+        self.body.addWidget(self.status_label)
+        self.add_button(_("Close"), on=self.accept)
+        self.record_button = self.add_button(
+            _("Note the return"), "primary", icon="check", on=self._record_return, is_default=True
+        )
+        self._live = LiveQuery(self, context, self._load_letters, self._show_letters)
+        self.search.searched.connect(lambda _text: self._live.reload())
+        self.search.list_focus_requested.connect(self.table.setFocus)
+        self.table.current_changed.connect(lambda letter: self.record_button.setEnabled(letter is not None))
+        self.record_button.setEnabled(False)
+        self.search.setFocus()
+
+    def handle_scan(self, code: str) -> bool:
+        """Search for the letters posted to the party with the scanned code."""
+        self.search.setText(code)
+        return True
+
+    def _build_columns(self) -> tuple[TableColumn, ...]:
+        context = self._context
+        return (
+            TableColumn(
+                key="name",
+                title=lambda: _("Recipient"),
+                kind="two_lines",
+                width=240,
+                stretch=1,
+                second=lambda row: (
+                    f"{row.title} · {mailing_text.format_delivery_status(row, context.to_local_time, context.today())}"
+                ),
+            ),
+        )
+
+    def _load_letters(self, app: Application) -> tuple[MessageRow, ...] | UserError:
+        try:
+            return app.outbox.search_posted_letters(self.search.text().strip())
+        except UserError as error:
+            return error
+
+    def _show_letters(self, result: tuple[MessageRow, ...] | UserError) -> None:
+        if isinstance(result, UserError):
+            self._field.set_state("error", str(result))
+            result = ()
+        else:
+            self._field.set_state("")
+        self.model.replace(result)
+        if len(result) == 1:
+            self.table.selectRow(0)
+
+    def _record_return(self) -> None:
+        letter: MessageRow | None = self.table.current_row()
+        if letter is None:
+            return
+        app, reason = self._context.opened, ReturnReason(self.reason.current())
+
+        def on_done(_none: object) -> None:
+            self.status_label.setText(_("{name}: return noted. The next one?", name=letter.name))
+            self.search.clear()
+            self.search.setFocus()
+
+        act(
+            self._context,
+            lambda _progress: app.outbox.record_return(letter.id, reason),
+            on_done=on_done,
+            on_refused=lambda error: self._field.set_state("error", str(error)),
+            owner=self,
+        )
+
+
+def open_returned_letter_dialog(parent: QWidget, context: UiContext) -> ReturnedLetterDialog:
+    """Open the window-modal dialog that records letters returned by the post."""
+    dialog = ReturnedLetterDialog(parent, context)
+    dialog.open()
+    return dialog

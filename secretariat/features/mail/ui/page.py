@@ -22,8 +22,7 @@ from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.account_dialog import MailAccountButton, open_saved_account_dialog
 from secretariat.features.mail.ui.composer.drafts import LetterDraftsMenu
 from secretariat.features.mail.ui.mailing_detail_panel import WIDTH, MailingPanel
-from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
-from secretariat.features.mail.ui.outbox_actions import MailingActions
+from secretariat.features.mail.ui.outbox_actions import MailingActions, open_mark_sent_dialog
 from secretariat.features.mail.ui.sending_progress_card import SendingProgressCard
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender

@@ -24,8 +24,7 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
 from secretariat.features.mail.rows import MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules import MessageState, StaleReason
-from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.mail.service.optional_attachment_builders import build_card_enclosure
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot

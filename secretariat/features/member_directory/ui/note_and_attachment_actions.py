@@ -18,7 +18,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
+from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.features.member_directory.ui.member_activity_timeline import MemberTimelineView
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage

@@ -30,8 +30,7 @@ from secretariat.core.routes import (
     UnmergeRoute,
     UnreachableMembersRoute,
 )
-from secretariat.features.mail.ui.shared.message_list_dialog import open_member_messages
-from secretariat.features.mail.ui.shared.sent_message_dialog import open_sent_message
+from secretariat.features.mail.ui.shared.message_dialogs import open_member_messages, open_sent_message
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.features.member_directory.rows import (
     AttendedRow,

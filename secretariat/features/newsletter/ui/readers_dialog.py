@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.ui.composer.recipient_selection import ComposerRecipient, build_composer_recipients
+from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, build_composer_recipients
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery

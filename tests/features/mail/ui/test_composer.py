@@ -16,12 +16,12 @@ from secretariat.features.events.commands import CreateEvent, RegisterParticipan
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
-from secretariat.features.mail.ui import eml_drafts_folder_picker
+from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
-from secretariat.features.mail.ui.composer import sending as composer_sending
-from secretariat.features.mail.ui.composer.email_preview import EmailPreview
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.composer.recipient_selection import EMAIL_AND_PAPER
+from secretariat.features.mail.ui.composer.preview import EmailPreview
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
+from secretariat.features.mail.ui.shared.recipients import EMAIL_AND_PAPER
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.models import Contact

@@ -9,7 +9,7 @@ from pypdf import PdfWriter
 
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
-from secretariat.features.mail.ui.composer.preview_rendering import read_mail_attachment
+from secretariat.features.mail.mail_merge import read_mail_attachment
 
 
 @pytest.mark.parametrize(

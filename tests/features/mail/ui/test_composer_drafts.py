@@ -8,10 +8,10 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from secretariat.core.routes import ComposerRoute, MailRoute, WriteToMembersRoute
-from secretariat.features.mail.ui import eml_drafts_folder_picker
+from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
-from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.members.rules import Channel
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to
@@ -49,7 +49,7 @@ class Office:
         self.go(ComposerRoute())
         self.composer.list.added.emit(self.one, "")
         (self.folder / "devis.txt").write_text("12", encoding="utf-8")
-        self.composer.choices.attach_file(self.folder / "devis.txt")
+        self.composer.attach_file(self.folder / "devis.txt")
         self.hands.wait(300)
         self.composer.editing.open()
         self.hands.wait(200)
@@ -129,7 +129,7 @@ def test_another_model_changes_the_text_and_ticks_no_file_again(office: Office) 
     office.hands.wait(300)
     assert office.composer.correspondence.kind == other != "letter"
     assert "devis.txt" not in tuple(office.composer.enclosure_keys())
-    office.composer.choices.attach_file(office.folder / "devis.txt")
+    office.composer.attach_file(office.folder / "devis.txt")
     office.hands.wait()
     assert "devis.txt" in tuple(office.composer.enclosure_keys())
 

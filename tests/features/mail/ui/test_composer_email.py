@@ -5,9 +5,8 @@ from __future__ import annotations
 from PySide6.QtCore import QCoreApplication
 from pytestqt.qtbot import QtBot
 
-from secretariat.features.mail.ui.composer.edit_mode import PREVIEW_WIDTH
-from secretariat.features.mail.ui.composer.email_preview import EmailPreview
-from secretariat.features.mail.ui.composer.preview_rendering import AttachmentPreview
+from secretariat.features.mail.ui.composer.page import PREVIEW_WIDTH
+from secretariat.features.mail.ui.composer.preview import AttachmentPreview, EmailPreview
 
 
 def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:

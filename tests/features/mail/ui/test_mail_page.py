@@ -21,13 +21,16 @@ from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import MessageState, ReturnReason, StaleReason
-from secretariat.features.mail.ui.failed_deliveries import FailedDeliveryRow
-from secretariat.features.mail.ui.mark_sent_dialog import MarkSentDialog
+from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
+from secretariat.features.mail.ui.outbox_actions import MarkSentDialog, ReturnedLetterDialog
 from secretariat.features.mail.ui.page import MailPage
-from secretariat.features.mail.ui.returned_letter_dialog import ReturnedLetterDialog
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
-from secretariat.features.mail.ui.shared.message_list_dialog import MessageListDialog, open_mailing_recipients
-from secretariat.features.mail.ui.shared.sent_message_dialog import SentMessageDialog, open_sent_message
+from secretariat.features.mail.ui.shared.message_dialogs import (
+    MessageListDialog,
+    SentMessageDialog,
+    open_mailing_recipients,
+    open_sent_message,
+)
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
 from secretariat.formats.table_reader import read_table

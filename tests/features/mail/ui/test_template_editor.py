@@ -14,10 +14,9 @@ from pytestqt.qtbot import QtBot
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
 from secretariat.features.mail.text.member_templates import LETTER
 from secretariat.features.mail.text.template_engine import CompiledTemplate, TemplateType
-from secretariat.features.mail.ui.template_editor.editor_widget import LetterTemplateEditor
-from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList
-from secretariat.features.mail.ui.template_editor.merge_field_value_popup import FieldOriginPopup
-from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.shared.letter_editor import FieldOriginPopup, LetterTemplateEditor
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, MERGE_FIELDS, PROXY
 from secretariat.ui import theme
@@ -178,7 +177,7 @@ def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, han
 def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
     letter_editor: LetterTemplateEditor, hands: SimulatedUser
 ) -> None:
-    from secretariat.features.mail.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
+    from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
     text = _at(letter_editor, ", et à distance", after=True)
     text.case_requested.emit(text.textCursor().position() - 1)
@@ -257,7 +256,7 @@ def test_taking_back_a_cut_leaves_the_cursor_where_it_was_cut(
 def test_a_click_beside_the_words_only_puts_the_cursor_there(
     letter_editor: LetterTemplateEditor, hands: SimulatedUser
 ) -> None:
-    from secretariat.features.mail.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
+    from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
     text = _at(letter_editor, "consultables au siège")
     letter_editor.ensureWidgetVisible(text)

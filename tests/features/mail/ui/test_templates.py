@@ -11,7 +11,7 @@ from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
 from secretariat.features.mail.ui.page import MailPage
-from secretariat.features.mail.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
+from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.rules.template_passages import TEMPLATES

@@ -17,8 +17,8 @@ from secretariat.core.routes import SendConvocationRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_journal import journal_entry
 from secretariat.features.association.commands import SetTemplate
-from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.commands import ChangeState
@@ -84,7 +84,7 @@ def names(composer: MailComposerPage) -> list[str]:
 
 
 def reasons(composer: MailComposerPage) -> dict[str, str]:
-    from secretariat.features.mail.ui.composer.excluded_recipients import format_exclusion_reason
+    from secretariat.features.mail.ui.shared.recipients import format_exclusion_reason
 
     return {
         excluded.recipient.addressee.name: format_exclusion_reason(excluded)

@@ -24,8 +24,8 @@ from secretariat.core.routes import LiveMeetingRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.mail.ui.composer import sending as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.rows import ConvocationLogRow

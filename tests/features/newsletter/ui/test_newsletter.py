@@ -15,12 +15,12 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.mail.ui.composer import sending as composer_sending
+from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.rules import BlockKind, IssueState
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.newsletter.ui.block_list import BlockFrame
+from secretariat.features.newsletter.ui.blocks import BlockFrame
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.background_jobs import JobRunner

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
+from functools import cached_property, partial
 from pathlib import Path
+from typing import Any
 from uuid import uuid4
 
-from PySide6.QtCore import Qt, QTimer
+from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
 from secretariat.core.routes import (
     ComposerRoute,
     EditTemplateRoute,
@@ -22,34 +26,59 @@ from secretariat.core.routes import (
     Route,
     WriteToMembersRoute,
 )
-from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.templates import load_correspondence
-from secretariat.features.mail.ui.composer import drafts as composer_drafts
-from secretariat.features.mail.ui.composer.correspondence_loading import (
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
+from secretariat.features.association.service import TemplateConflictError
+from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
+from secretariat.features.mail.mail_merge import read_mail_attachment
+from secretariat.features.mail.rows import MailAttachment
+from secretariat.features.mail.templates import check_template_content, get_letter_template, load_correspondence
+from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
+from secretariat.features.mail.text.template_engine import find_merge_field
+from secretariat.features.mail.ui.composer.data import (
     ComposerData,
     can_add_recipients,
+    find_merge_field_route,
     is_single_recipient_route,
 )
-from secretariat.features.mail.ui.composer.dry_run_validation import MailValidationResult
-from secretariat.features.mail.ui.composer.edit_mode import PREVIEW_WIDTH, ComposerEditMode
-from secretariat.features.mail.ui.composer.header_footer import ComposerHeader
-from secretariat.features.mail.ui.composer.option_handlers import ComposerOptionHandlers
-from secretariat.features.mail.ui.composer.options_and_checklist import WIDTH as OPTIONS_WIDTH
-from secretariat.features.mail.ui.composer.options_and_checklist import ComposerOptionsPanel
-from secretariat.features.mail.ui.composer.page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
-from secretariat.features.mail.ui.composer.preview_pane import PREVIEW_HEADER_HEIGHT
-from secretariat.features.mail.ui.composer.preview_rendering import MailPreviewRequest
-from secretariat.features.mail.ui.composer.recipient_selection import ComposerRecipient, RecipientExclusion
+from secretariat.features.mail.ui.composer.drafts import (
+    archive_sent_draft,
+    build_draft_key,
+    build_typed_text_key,
+    has_draft_text,
+    notify_draft_saved,
+    restore_withdrawn_drafts,
+    save_letter_draft,
+)
+from secretariat.features.mail.ui.composer.header_and_options import OPTIONS_WIDTH, ComposerHeader, ComposerOptionsPanel
+from secretariat.features.mail.ui.composer.preview import PREVIEW_HEADER_HEIGHT, MailPreviewRequest, list_enclosures
 from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
+from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor, confirm_template_overwrite
+from secretariat.features.mail.ui.shared.composer_page import (
+    NARROW_COMPOSER_WIDTH,
+    BaseComposerPage,
+    MailValidationResult,
+)
+from secretariat.features.mail.ui.shared.recipients import (
+    ComposerRecipient,
+    DeliveryChannels,
+    RecipientExclusion,
+    format_exclusion_reason,
+)
 from secretariat.features.members.rules import Channel
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.basic_controls import column, divider_line, row
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+_SIGNERS = "signers"
 
 CorrespondenceLoader = Callable[[Application, ComposerRoute, Mapping[int, str]], Correspondence]
 
 _NO_LIMIT = 16_777_215  # Qt's QWIDGETSIZE_MAX
+PREVIEW_WIDTH = 436
 
 
 class MailComposerPage(BaseComposerPage):
@@ -74,7 +103,8 @@ class MailComposerPage(BaseComposerPage):
         self.below = column(self.foot, spacing=0)
         self.setLayout(column(self.header, (self.middle, 1), self.below, spacing=0))
         self.query = LiveQuery(self, context)
-        self.editing, self.choices = ComposerEditMode(self), ComposerOptionHandlers(self)
+        self.editing = ComposerEditMode(self)
+        self.files: dict[str, str] = {}  # paths of the attached files, by name
         self._repeat_guard = QTimer(self, singleShot=True)
         self._connect()
 
@@ -88,6 +118,12 @@ class MailComposerPage(BaseComposerPage):
         self.options.edit_requested.connect(self.editing.open)
         self.options.enclosures_changed.connect(self.refresh_summary)
         self.options.proof_requested.connect(self.sending.preview_proof)
+        self.list.added.connect(self._add_recipient)
+        self.options.kind_chosen.connect(self._choose_kind)
+        self.options.sender_chosen.connect(self._choose_sender)
+        self.options.signer_chosen.connect(self._choose_signer)
+        self.options.channels_chosen.connect(self._choose_channels)
+        self.options.attach_requested.connect(self._choose_attachment)
 
     def run_default_action(self) -> None:
         """Handle Ctrl+Enter: accept the text being edited, or else send the mailing."""
@@ -151,7 +187,7 @@ class MailComposerPage(BaseComposerPage):
             return
         self.keep_draft()
         if can_add_recipients(self.route) and self.correspondence is not None and not self.sending.is_running:
-            composer_drafts.notify_draft_saved(self.context, self.draft_name())
+            notify_draft_saved(self.context, self.draft_name())
         if (can_add_recipients(self.route) or self.is_template_mode) and not self.sending.is_running:
             self.route = None  # reopen from the draft, which is complete and may be discarded meanwhile
         self.context.go_to(PreviousPageRoute())
@@ -163,7 +199,7 @@ class MailComposerPage(BaseComposerPage):
         self.keep_draft()
         self.editing.reset()
         self._loader = loader
-        self.choices.files = {}
+        self.files = {}
         self.route, self.correspondence, self.added, self._test_sent_at = route, None, {}, ""
         self.list.reset_filters()
         self.recipients.reset()
@@ -191,10 +227,10 @@ class MailComposerPage(BaseComposerPage):
             self.leave()
 
     def _on_loaded(self, loaded: ComposerData) -> None:
-        text = self.choices.apply_saved_signer(loaded.text)
+        text = self.apply_saved_signer(loaded.text)
         drafts, before = self.context.drafts, self.correspondence
-        composer_drafts.restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
-        draft = drafts.get(composer_drafts.build_draft_key(self.route, text)) or {}
+        restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
+        draft = drafts.get(build_draft_key(self.route, text)) or {}
         if before is None and draft.get("added") and not self.added:
             self.added = {party_id: draft.get("people", {}).get(str(party_id), "") for party_id in draft["added"]}
             self.reload()
@@ -207,16 +243,14 @@ class MailComposerPage(BaseComposerPage):
                 draft["ways"] = {party_id: [Channel.EMAIL] for party_id in self.route.party_ids}
             self.recipients.restore(draft)
             for path in draft.get("files", ()):
-                self.choices.attach_file(Path(path))
+                self.attach_file(Path(path))
         else:
             text = replace(text, attached_files=before.attached_files)
         self.correspondence = text = self.editing.apply_edits(text, loaded.changed)
         self.recipients.set_recipients(loaded.readers, self.route.preselected_ids if self.route else ())
         self.senders.set_association(loaded.association, loaded.accounts_without_password)
         self.show_senders()
-        self.choices.show_enclosures(
-            text, draft.get("ticks", {}) if before is None else self.options.enclosure_states()
-        )
+        self.show_enclosures(text, draft.get("ticks", {}) if before is None else self.options.enclosure_states())
         self.options.show_templates(
             [(template_type.name, _(template_type.label)) for template_type in text.kinds or (text.template,)],
             text.kind,
@@ -231,9 +265,7 @@ class MailComposerPage(BaseComposerPage):
             self.list.open_member_picker()
         elif before is None:
             self.list.table.setFocus()
-        has_typed_text = can_add_recipients(self.route) and drafts.get(
-            composer_drafts.build_typed_text_key(self.draft_name())
-        )
+        has_typed_text = can_add_recipients(self.route) and drafts.get(build_typed_text_key(self.draft_name()))
         if before is None and (has_typed_text or self.is_template_mode):
             self.editing.open()
 
@@ -246,14 +278,14 @@ class MailComposerPage(BaseComposerPage):
         """Return the key under which the current draft is saved."""
         text = self.correspondence
         assert text is not None
-        return composer_drafts.build_draft_key(self.route, text)
+        return build_draft_key(self.route, text)
 
     def keep_draft(self) -> None:
         """Save the user's changes to the recipients, attachments and text as a draft."""
         text, ticks = self.correspondence, self.options.enclosure_states()
         if text is None or self.route is None or self.is_template_mode:
             return
-        files = [path for name, path in self.choices.files.items() if ticks.get(name)]
+        files = [path for name, path in self.files.items() if ticks.get(name)]
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
         if isinstance(self.route, WriteToMembersRoute):
             names = [recipient.addressee.name for recipient in self.recipients.selected()]
@@ -266,14 +298,14 @@ class MailComposerPage(BaseComposerPage):
                 "draft": self.route.draft,
                 "people": {str(party_id): name for party_id, name in self.added.items() if name},
             }
-        composer_drafts.save_letter_draft(self.context.drafts, self.draft_name(), draft)
+        save_letter_draft(self.context.drafts, self.draft_name(), draft)
 
     def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
         """Archive the draft, return to the previous page, and return a callback that reopens the draft."""
         self.keep_draft()
         drafts, name, loader = self.context.drafts, self.draft_name(), self._loader
         draft = drafts.get(name) or {}
-        composer_drafts.archive_sent_draft(drafts, name, mailing_id)
+        archive_sent_draft(drafts, name, mailing_id)
         route, self.route = self.route, None
         self.context.go_to(PreviousPageRoute())
 
@@ -361,13 +393,131 @@ class MailComposerPage(BaseComposerPage):
         printed = [] if self.list.chips.current() == "email" else list(filter(self.recipients.gets_letter, readers))
         return printed or readers
 
-    def show_empty_state(self, _reader: ComposerRecipient | None) -> None:
-        self.choices.show_empty_state()
-
     def _open_member_record(self, exclusion: RecipientExclusion) -> None:
         """Save the draft and open the record of an excluded recipient."""
         self.keep_draft()
         self.context.go_to(MemberRoute(exclusion.recipient.id))
+
+    # Options and recipients
+
+    def show_enclosures(self, text: Correspondence, ticks: Mapping[str, bool]) -> None:
+        """Show the available enclosures, ticked as in ``ticks`` or else as by default."""
+        available = list_enclosures(text)
+        self.options.show_enclosures(
+            available, [enclosure.key for enclosure in available if ticks.get(enclosure.key, enclosure.is_selected)]
+        )
+
+    def _choose_sender(self, key: str) -> None:
+        self.senders.choose(key)
+        self.show_senders()
+        self.refresh_summary()
+
+    def apply_saved_signer(self, text: Correspondence) -> Correspondence:
+        """Return the text with the signatory last chosen for its kind at this workstation, and show that choice."""
+        name = self.context.settings.ui.get(_SIGNERS, {}).get(text.kind, "")
+        self.options.show_signers(text.signers, name)
+        return text.with_sole_signer(name)
+
+    def _choose_signer(self, name: str) -> None:
+        settings = self.context.settings
+        if self.correspondence is not None:
+            settings.ui[_SIGNERS] = {**settings.ui.get(_SIGNERS, {}), self.correspondence.kind: name}
+            settings.save()
+            self.reload()
+
+    def _choose_kind(self, kind: str) -> None:
+        """Switch to another template for the same recipients."""
+        self.keep_draft()
+        if not has_draft_text(self.context.drafts, self.draft_name()):
+            # the recipients move to the new template's draft
+            self.context.drafts.discard(self.draft_name())
+        if self.route is not None:
+            self.route = self.route.with_kind(kind)
+            self.reload()
+
+    def _choose_channels(self, channels: DeliveryChannels) -> None:
+        reader = self.current_recipient()
+        if reader is not None:
+            self.recipients.set_channels(reader, channels)
+            self.refresh_summary()
+
+    def _add_recipient(self, party_id: int, person: str) -> None:
+        """Add and preview a member; one found by a contact's name is addressed to that contact."""
+        existing = self.recipients.all.get(party_id)
+        if existing is not None:
+            self.list.include(existing)
+            if can_add_recipients(self.route) and person and existing.addressee.person not in ("", person):
+                message = _(
+                    "One reader for each member: {new} takes the place of {old}.",
+                    new=person,
+                    old=existing.addressee.person,
+                )
+                self.context.notify(message, kind="warning")
+        if can_add_recipients(self.route) and (existing is None or person):
+            self.added = {**self.added, party_id: person}
+            self.reload()
+            self.query.call_when_loaded(lambda: self.list.select_recipient(party_id))
+        elif existing is None:
+            self.context.notify(_("This text is not for this member."), kind="refused")
+
+    def show_empty_state(self, _reader: ComposerRecipient | None) -> None:
+        """Explain why there is no message to preview, and offer to add or fix recipients."""
+        recipients = list(self.recipients.all.values())
+        exclusion = self.recipients.find_exclusion(recipients[0]) if len(recipients) == 1 else None
+        if not self.recipients.all:
+            find = button(_("Add"), icon="plus", on=self.list.open_member_picker)
+            everyone = button(_("All active members"), icon="people", on=self.add_all_members)
+            message = _("Find by name whom you write to. For a group: tick it among the members, then “Write”.")
+            self.message.set_empty_state(
+                _("Nobody is chosen"), message, find, *([everyone] if can_add_recipients(self.route) else [])
+            )
+        elif exclusion is None:
+            self.message.set_empty_state(_("Nobody is chosen"), _("Tick at least one person in the list."))
+        else:
+            remedy = button(_(exclusion.remedy.label), on=partial(self.list.resolve_exclusion, exclusion))
+            self.message.set_empty_state(exclusion.recipient.addressee.name, format_exclusion_reason(exclusion), remedy)
+
+    def add_all_members(self) -> None:
+        """Add all active members as recipients."""
+        app = self.context.opened
+
+        def add(party_ids: tuple[int, ...]) -> None:
+            self.added = dict.fromkeys(party_ids, "")
+            self.list.show_all()
+            self.reload()
+
+        act(
+            self.context,
+            lambda _progress: app.members.active_ids(),
+            on_done=add,
+            owner=self,
+        )
+
+    def _choose_attachment(self) -> None:
+        """Ask for a file to attach to every message."""
+        path = self.context.ask_open(self, _("Attach a file"), ((_("All files"), "*"),))
+        if path is not None:
+            self.attach_file(path)
+
+    def attach_file(self, path: Path) -> None:
+        """Read a file in the background and attach it to every message; errors are shown as notices."""
+        on_read = partial(self._on_file_read, self.files, path)
+        act(
+            self.context,
+            lambda _progress: read_mail_attachment(path),
+            on_done=on_read,
+            owner=self,
+            lane="files",
+        )
+
+    def _on_file_read(self, files: dict[str, str], path: Path, file: MailAttachment) -> None:
+        text = self.correspondence
+        if text is not None and files is self.files:  # otherwise another letter was started meanwhile
+            files[file.name] = str(path)
+            others = tuple(attachment for attachment in text.attached_files if attachment.name != file.name)
+            self.correspondence = replace(text, attached_files=(*others, file))
+            self.show_enclosures(self.correspondence, self.options.enclosure_states() | {file.name: True})
+            self.refresh_preview()
 
     # Layout
 
@@ -437,3 +587,334 @@ class MailComposerPage(BaseComposerPage):
             page.height() - PREVIEW_HEADER_HEIGHT,
         )
         self.options.raise_()
+
+
+class ComposerEditMode(QObject):
+    """Control text editing: typing is a draft until accepted, and « Annuler » restores the previous text."""
+
+    def __init__(self, composer: MailComposerPage) -> None:
+        super().__init__(composer)
+        self._composer, self._context = composer, composer.context
+        self._before_edit: Correspondence | None = None
+        self._base_template = "", ""  # stored (subject, body) when editing began
+        self._latest_template = "", ""  # stored (subject, body) at the last load
+        self._changed: tuple[str, datetime] | None = None  # author and time of the last change
+        self.is_email_only = False  # the previewed recipient gets no PDF or paper letter
+        self._overrides: dict[str, tuple[str, str]] = {}  # (subject, body) accepted for this mailing, by kind
+
+    @cached_property
+    def editor(self) -> ComposerTextEditor:
+        """Return the text editor, building it on first use."""
+        editor = ComposerTextEditor()
+        editor.typed.connect(self._on_typed)
+        editor.accepted.connect(self._accept)
+        editor.cancelled.connect(self._cancel)
+        editor.default_requested.connect(self._restore_default)
+        editor.latest_requested.connect(self._load_latest_template)
+        editor.preview_requested.connect(self._composer.update_layout)
+        editor.body_editor.origin_requested.connect(self._go_to_origin)
+        self._composer.middle.insertWidget(0, editor, 1)
+        self._composer.below.addWidget(editor.foot)
+        return editor
+
+    def update_visibility(self, *, is_narrow: bool) -> bool:
+        """Show or hide the editor and its buttons; return whether the preview should be visible."""
+        if "editor" not in vars(self):
+            return True
+        editor = self.editor
+        is_previewed = is_narrow and editor.preview.isChecked()
+        editor.setVisible(self.is_open and not is_previewed)
+        editor.foot.setVisible(self.is_open)
+        editor.set_narrow(is_narrow)
+        return not self.is_open or not is_narrow or is_previewed
+
+    @property
+    def is_open(self) -> bool:
+        return self._before_edit is not None
+
+    # Text shown in the composer
+
+    def reset(self) -> None:
+        """Leave edit mode and drop the accepted texts, for a new correspondence."""
+        if self.is_open:
+            self._revert_text()
+            self._show_recipients()
+        self._overrides.clear()
+
+    def to_draft(self) -> list[str]:
+        """Return the [subject, body] accepted for this mailing, or an empty list."""
+        text = self._composer.correspondence
+        return list(self._overrides.get(text.kind, ())) if text is not None else []
+
+    def restore(self, text: Correspondence, draft: Sequence[str]) -> None:
+        """Restore the subject and body saved by ``to_draft``."""
+        if draft:
+            subject, body = draft
+            self._overrides[text.kind] = subject, body
+
+    def apply_edits(self, text: Correspondence, changed: tuple[str, datetime] | None) -> Correspondence:
+        """Return a freshly loaded correspondence with the accepted or currently typed text applied."""
+        self._latest_template, self._changed = (text.subject, text.body), changed
+        if self.is_open:
+            self._warn_if_conflict()
+        else:
+            self._base_template = self._latest_template
+        if text.kind in self._overrides:
+            text = _with_texts(text, *self._overrides[text.kind])
+        if self._before_edit is None or self._before_edit.kind != text.kind:
+            self._before_edit = None
+            return text
+        self._before_edit = text
+        return _with_texts(text, *self.editor.texts())
+
+    # Editing
+
+    def open(self) -> None:
+        """Open the editor for the previewed recipient once loading ends, restoring any typed draft."""
+        self._composer.query.call_when_loaded(self._load_merge_values)
+
+    def _load_merge_values(self) -> None:
+        composer, text = self._composer, self._composer.correspondence
+        if text is not None and not self.is_open:
+            people = [
+                (recipient.addressee, composer.recipients.gets_email(recipient))
+                for recipient in composer.recipients.selected()
+            ]
+
+            def build_values(_progress: Progress) -> list[dict[str, Any]]:
+                get_letter_template(text.kind)  # import the declarations here rather than at the first keystroke
+                return [{**text.build_merge_values(addressee), "by_email": by_email} for addressee, by_email in people]
+
+            act(
+                self._context,
+                build_values,
+                lane="files",
+                owner=composer,
+                on_done=partial(self._open, text),
+            )
+
+    def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
+        composer, reader = self._composer, self._composer.current_recipient()
+        if text is not composer.correspondence:  # reloaded meanwhile
+            self.open()
+            return
+        draft = self._context.drafts.get(self._draft_name()) or {}
+        is_printed = (
+            composer.options.enclosure_states().get(text.letter_key)
+            or reader is None
+            or composer.recipients.gets_letter(reader)
+        )
+        self.is_email_only = not (is_printed or text.remark)
+        self.editor.open_text(
+            text.template,
+            str(draft.get("subject", text.subject)),
+            str(draft.get("text", text.body)),
+            {**text.build_merge_values(reader.addressee), "by_email": self.is_email_only} if reader is not None else {},
+            people,
+        )
+        self.editor.configure_save_option(
+            as_new_template=text.kind == LETTER.name, is_optional=not composer.is_template_mode
+        )
+        self.editor.set_read_only(self._context.opened.store.is_read_only)
+        self._update_default_button()
+        self._before_edit = text
+        composer.refresh_preview()
+        composer.update_layout()
+        composer.header.show_status("", "")
+        composer.message.show_obstacle("")  # no warning while the text is being edited
+        set_focus = (
+            self.editor.subject.setFocus if text.kind == CUSTOM_TEMPLATE_PREFIX else self.editor.body_editor.focus_text
+        )
+        QTimer.singleShot(0, self.editor.body_editor, set_focus)  # once it is shown
+        if draft:
+            subject, body = draft.get("over", self._base_template)
+            self._base_template = subject, body  # a colleague may have changed it since
+            self._warn_if_conflict()
+            self._on_typed()
+
+    def _warn_if_conflict(self) -> None:
+        if self._latest_template not in (self._base_template, self.editor.texts()):
+            self.editor.conflict_strip.show_conflict(self._context, self._changed)
+
+    def _on_typed(self) -> None:
+        """Save the typed text as a draft, validate it and update the preview."""
+        before, current = self._before_edit, self._composer.correspondence
+        if before is None or current is None:
+            return
+        subject, body = self.editor.texts()
+        self._update_default_button()
+        self._context.drafts.save(
+            self._draft_name(), {"subject": subject, "text": body, "over": list(self._base_template)}
+        )
+        self._composer.header.show_status(_("Draft kept"), "neutral")
+        try:
+            check_template_content(before.template, subject, body)
+            self._composer.correspondence = replace(
+                before.with_body(body), subject=subject, attached_files=current.attached_files
+            )
+        except UserError as error:
+            self.editor.show_error(str(error))
+        else:
+            self.editor.show_error("")
+            self._composer.refresh_preview()
+        if can_add_recipients(self._composer.route):
+            self._composer.keep_draft()  # save the recipients too, for recovery after a crash
+
+    def _accept(self) -> None:
+        """Accept the text for this mailing and, if requested, save it as the template.
+
+        A free letter is a one-off, so it is saved as a new template named after its subject.
+        """
+        if self._context.opened.store.is_read_only:
+            return
+        self._on_typed()
+        text = self._composer.correspondence
+        if text is None or not self.editor.fault.isHidden():
+            return
+        if not text.body.strip():
+            self.editor.show_error(_("Write the text first."))
+            return
+        if self._before_edit is not None and (text.subject, text.body) != (
+            self._before_edit.subject,
+            self._before_edit.body,
+        ):
+            self._composer.show_test_sent("")  # the test e-mail had the old text
+        saves_template = self.editor.save_template_box.isChecked()
+        is_new_template = text.kind == CUSTOM_TEMPLATE_PREFIX or (
+            text.kind == LETTER.name and not self._composer.is_template_mode
+        )
+        if saves_template and is_new_template and collapse_spaces(text.mailing_title) in ("", text.title):
+            self.editor.show_error(_("Give it a subject first: the model is called by it."))
+            self.editor.subject.setFocus()
+            self.editor.subject.selectAll()
+            return
+        if is_new_template or not saves_template:
+            self._overrides[text.kind] = text.subject, text.body
+            self._composer.keep_draft()
+        if not saves_template:
+            self.close()
+            return
+        name, over = (
+            (f"{CUSTOM_TEMPLATE_PREFIX}{collapse_spaces(text.mailing_title)}", ("", ""))
+            if is_new_template
+            else (text.kind, self._base_template)
+        )
+        self._save_template(
+            SetTemplate(name=name, body=text.body, subject=text.subject, previous=over), is_new_template=is_new_template
+        )
+
+    def _save_template(self, command: SetTemplate, *, is_new_template: bool) -> None:
+        def on_error(error: UserError) -> None:
+            if not isinstance(error, TemplateConflictError):
+                self.editor.show_error(str(error))
+            elif is_new_template:
+                self.editor.show_error(_("Another model is called so already: change the subject, or keep no model."))
+            elif confirm_template_overwrite(self._context, self.editor, error):
+                self._save_template(replace(command, previous=None), is_new_template=False)
+
+        app = self._context.opened
+        act(
+            self._context,
+            lambda _progress: app.association.set_template(command),
+            on_done=lambda _none: self.close() if is_new_template else self._on_template_saved(),
+            on_refused=on_error,
+            owner=self.editor,
+        )
+
+    def _on_template_saved(self) -> None:
+        self._overrides.clear()
+        self.close()
+
+    def _cancel(self) -> None:
+        """Discard the typed text, with a notice that can restore it."""
+        composer, name, route = self._composer, self._draft_name(), self._composer.route
+        before, (subject, body) = self._before_edit, self.editor.texts()
+        self._revert_text()
+        self.close()
+
+        def resume() -> None:
+            self._context.drafts.save(name, {"subject": subject, "text": body})
+            if route is not None:
+                self._context.go_to(route)
+                if not composer.is_template_mode:
+                    self.open()
+
+        if before is not None and (subject, body) != (before.subject, before.body):
+            self._context.notify(_("What you typed is given up."), action=_("Take it up again"), on_action=resume)
+
+    def _revert_text(self) -> None:
+        """Restore the text from before editing, keeping the files attached since."""
+        if self._before_edit is not None and self._composer.correspondence is not None:
+            self._composer.correspondence = replace(
+                self._before_edit, attached_files=self._composer.correspondence.attached_files
+            )
+
+    def _draft_name(self) -> str:
+        return build_typed_text_key(self._composer.draft_name())
+
+    def close(self) -> None:
+        """Leave edit mode with the current text and delete the typed draft."""
+        if self._before_edit is not None:
+            self._context.drafts.discard(self._draft_name())
+        self._go_back()
+
+    def leave(self) -> None:
+        """Leave edit mode with the previous text (Escape); the typed text remains as a draft."""
+        if self._before_edit is not None and self.editor.texts() != (self._before_edit.subject, self._before_edit.body):
+            self._on_typed()  # include keystrokes that are still being debounced
+            self._context.notify(_("What you typed is put aside: it leaves only after “Keep this text”."))
+        self._revert_text()
+        self._go_back()
+
+    def _go_back(self) -> None:
+        self._show_recipients()
+        if self._composer.is_template_mode:
+            self._composer.leave()
+
+    def _show_recipients(self) -> None:
+        composer, self._before_edit = self._composer, None
+        composer.update_layout()
+        # otherwise the notice takes the focus
+        (composer if composer.list.isHidden() else composer.list.table).setFocus()
+        composer.start_validation()
+
+    def _restore_default(self) -> None:
+        """Restore the built-in text, with a notice that can undo it."""
+        if self._before_edit is not None:
+            undo = partial(self.editor.replace_texts, *self.editor.texts())
+            self.editor.replace_texts(*self._get_default_texts())
+            self._context.notify(_("The original text is back."), action=_("Undo"), on_action=undo)
+
+    def _load_latest_template(self) -> None:
+        self._base_template = self._latest_template
+        self.editor.replace_texts(*self._latest_template)
+        self.editor.body_editor.focus_text()
+        self.editor.conflict_strip.clear_conflict()
+
+    def _update_default_button(self) -> None:
+        self.editor.original.setEnabled(self._get_default_texts() not in (("", ""), self.editor.texts()))
+
+    def _get_default_texts(self) -> tuple[str, str]:
+        """Return the built-in (subject, body); both are empty for a custom template."""
+        kind = (
+            self._composer.correspondence.kind if self._composer.correspondence is not None else CUSTOM_TEMPLATE_PREFIX
+        )
+        return (
+            ("", "")
+            if kind.startswith(CUSTOM_TEMPLATE_PREFIX)
+            else (load_default_subject(kind), load_default_template(kind))
+        )
+
+    def _go_to_origin(self, name: str) -> None:
+        """Open the screen that edits a merge field's value, keeping the typed text."""
+        text, reader, field = self._composer.correspondence, self._composer.current_recipient(), find_merge_field(name)
+        if text is not None and reader is not None and field is not None:
+            self._context.go_to(find_merge_field_route(field, text, reader.id))
+
+
+def _with_texts(text: Correspondence, subject: str, body: str) -> Correspondence:
+    """Return the correspondence with another subject and body; an invalid body sets its obstacle."""
+    try:
+        return replace(text.with_body(body), subject=subject)
+    except UserError as error:
+        return replace(text, subject=subject, body=body, obstacle=str(error), remedy=ObstacleSource.TEXT)

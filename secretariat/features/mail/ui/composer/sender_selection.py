@@ -11,8 +11,8 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import _
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount, load_mail_accounts
-from secretariat.features.mail.rules.smtp_providers import find_provider_by_smtp_server
-from secretariat.features.mail.ui.composer.footer_text import format_sending_duration
+from secretariat.features.mail.rules.smtp import find_provider_by_smtp_server
+from secretariat.features.mail.ui.shared.delivery_status_text import format_sending_duration
 
 DRAFTS, _CHOICE, _FOLDER = "drafts", "sender", "drafts_folder"
 

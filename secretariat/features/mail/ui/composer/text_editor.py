@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
@@ -10,14 +11,16 @@ from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_time
+from secretariat.features.association.service import TemplateConflictError
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.text.template_parser import parse_template
-from secretariat.features.mail.ui.composer.header_footer import FOOT_HEIGHT
-from secretariat.features.mail.ui.template_editor.edit_conflict import TemplateConflictStrip
-from secretariat.features.mail.ui.template_editor.editor_widget import LetterTemplateEditor
-from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList
-from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
+from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.ui import theme
+from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -35,6 +38,37 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _DEBOUNCE_MS = 400
 _FIELDS_WIDTH = 236
+
+
+class TemplateConflictStrip(ResultStrip):
+    """Warn that a colleague changed the template; ``see`` loads the colleague's version into the editor."""
+
+    def __init__(self, see: Callable[[], object]) -> None:
+        super().__init__("warn")
+        self.see = button(_("See"), "link", on=see)
+        self.see.setToolTip(_("Shows that text in the place of yours; Ctrl+Z brings yours back"))
+        self.add_action(self.see)
+
+    def show_conflict(self, context: UiContext, changed: tuple[str, datetime] | None) -> None:
+        """Show the warning; ``changed`` is the (author, time) of the colleague's change, if known."""
+        message = _("This model was changed since you began")
+        if changed is not None and changed[0]:
+            message = _(
+                "{name} changed it at {time}",
+                name=changed[0],
+                time=format_time(context.to_local_time(changed[1]).time()),
+            )
+        self.set_result("warn", message)
+
+    def clear_conflict(self) -> None:
+        """Clear the warning about a colleague's change."""
+        self.set_result("warn", "")
+
+
+def confirm_template_overwrite(context: UiContext, editor: QWidget, changed: TemplateConflictError) -> bool:
+    """Ask whether to overwrite a template that a colleague saved in the meantime."""
+    message = _("Your text would take the place of the one that was saved meanwhile.")
+    return context.ask(editor, str(changed), message, verb=_("Save my text in its place"))
 
 
 class ConditionalTextLegend(QWidget):

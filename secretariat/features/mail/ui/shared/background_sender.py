@@ -14,7 +14,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MailAccountRoute, MailingRoute
 from secretariat.db.change_feed import Changes
-from secretariat.features.mail.ui.bounce_watcher import BounceWatcher
+from secretariat.features.mail.ui.bounces_and_unsubscribes import BounceWatcher
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.debounce import make_debounce_timer
 

@@ -7,6 +7,7 @@ from datetime import date, datetime, timedelta
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_weekday
 from secretariat.core.registry import get_features
 from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.rows import MailingRow, MessageRow
@@ -20,7 +21,7 @@ from secretariat.features.mail.rules import (
 )
 from secretariat.features.mail.text import format_return_reason
 from secretariat.features.members.rules import Channel
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 
 ToLocalTime = Callable[[datetime], datetime]
 
@@ -32,6 +33,7 @@ CHANNEL_ICONS = {
 }
 OUTGOING_STATES = frozenset({MessageState.WAITING, MessageState.SENDING})
 _WITHDRAWN_STATES = frozenset({MessageState.WITHDRAWN})
+_MINUTES_PER_HOUR = 60
 
 
 def count_not_withdrawn(counts: Mapping[MessageState, int]) -> int:
@@ -213,3 +215,64 @@ def format_time_left(seconds: float) -> str:
     if hours:
         return _("{time} left", time=f"{hours}{locale_formatting.NO_BREAK}h{locale_formatting.NO_BREAK}{rest:02d}")
     return _("{time} left", time=f"{minutes}{locale_formatting.NO_BREAK}min")
+
+
+def build_send_summary(emails: int, letters: int, *, duration_text: str, pages: int = 0) -> tuple[BarPart, ...]:
+    """Build the legend entries of a mailing, such as « 152 e-mails, 3 min » and « 31 lettres, 65 pages »."""
+    parts = []
+    if emails:
+        sent = ngettext("{count} e-mail", "{count} e-mails", emails)
+        parts.append(BarPart(value=emails, token="info_fill", text=", ".join(filter(None, (sent, duration_text)))))
+    if letters:
+        printed = ngettext("{count} letter", "{count} letters", letters)
+        if pages == letters:
+            printed = ngettext("{count} letter of one page", "{count} letters of one page", letters)
+        elif pages:
+            printed = ngettext("{letters}, {count} page", "{letters}, {count} pages", pages, letters=printed)
+        parts.append(BarPart(value=letters, token="plum_fill", text=printed))
+    return tuple(parts)
+
+
+def format_sending_duration(emails: int, now: datetime, *, max_emails: int = 0, hours: int = 1) -> str:
+    """Describe how long sending takes at one e-mail per second, with at most ``max_emails`` per ``hours``."""
+    total_time = timedelta(seconds=emails, hours=(emails - 1) // max_emails * hours if max_emails and emails else 0)
+    minutes = max(1, round(total_time.total_seconds() / 60))
+    if minutes < _MINUTES_PER_HOUR:
+        return _("{count} min", count=minutes)
+    if (now + total_time).date() == now.date():
+        return _("{count} h", count=round(minutes / _MINUTES_PER_HOUR))
+    return _("done on {day}", day=format_weekday((now + total_time).date()))
+
+
+def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) -> str:
+    """Return the send button's label, with counts unless there is only one message."""
+    if emails + letters == 1:
+        return _("Print the letter") if letters else _("Prepare the draft") if are_drafts else _("Send")
+    sent = ngettext("{count} e-mail", "{count} e-mails", emails)
+    if are_drafts:
+        sent = ngettext("{count} draft", "{count} drafts", emails)
+    printed = ngettext("{count} letter", "{count} letters", letters)
+    if emails and letters:
+        text = _("Prepare {emails} and print {letters}") if are_drafts else _("Send {emails} and print {letters}")
+        return text.format(emails=sent, letters=printed)
+    if letters:
+        return _("Print {letters}", letters=printed)
+    return (_("Prepare {emails}") if are_drafts else _("Send {emails}")).format(emails=sent) if emails else _("Send")
+
+
+def format_queued_notice(emails: int, letters: int, seconds: int) -> str:
+    """Describe a queued mailing, such as « 152 e-mails partent dans 18 secondes, 31 lettres à imprimer ».
+
+    With ``seconds`` 0, the e-mails are described as drafts.
+    """
+    parts = []
+    if emails and seconds:
+        remaining = ngettext("{count} second", "{count} seconds", seconds)
+        parts.append(
+            ngettext("{count} e-mail leaves in {left}", "{count} e-mails leave in {left}", emails, left=remaining)
+        )
+    elif emails:
+        parts.append(ngettext("{count} draft to send", "{count} drafts to send", emails))
+    if letters:
+        parts.append(ngettext("{count} letter to print", "{count} letters to print", letters))
+    return ", ".join(parts)

@@ -6,19 +6,14 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.application import Application
-from secretariat.core.routes import (
-    ComposerRoute,
-    IdentitySettingsRoute,
-    MemberRoute,
-    Route,
-    WriteToMembersRoute,
-)
+from secretariat.core.routes import ComposerRoute, IdentitySettingsRoute, MemberRoute, Route, WriteToMembersRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.templates import get_letter_template
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin
-from secretariat.features.mail.ui.composer.recipient_selection import ComposerRecipient, build_composer_recipients
+from secretariat.features.mail.ui.shared.composer_page import list_accounts_without_password
+from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, build_composer_recipients
 from secretariat.features.members.rows import PayerRow
 
 
@@ -69,8 +64,3 @@ class ComposerData:
             withdrawn_ids,
             changed,
         )
-
-
-def list_accounts_without_password(app: Application) -> tuple[MailAccount, ...]:
-    """Return the mail accounts whose password still has to be entered."""
-    return tuple(account for account in app.accounts() if not account.has_password)

@@ -1,4 +1,4 @@
-"""Edit one template paragraph as rendered text; each character records its conditional passage."""
+"""Edit one paragraph of a template, in which merge fields are drawn as tiles."""
 
 from __future__ import annotations
 
@@ -6,47 +6,131 @@ from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
 from typing import Any
 
-from PySide6.QtCore import QMimeData, QPointF, Qt, Signal
+from PySide6.QtCore import QMimeData, QPointF, QRect, QRectF, QSizeF, Qt, Signal
 from PySide6.QtGui import (
     QFocusEvent,
+    QFontMetricsF,
     QKeyEvent,
     QMouseEvent,
+    QPainter,
+    QPaintEvent,
+    QPyTextObject,
     QResizeEvent,
     QTextBlockFormat,
     QTextCharFormat,
     QTextCursor,
+    QTextDocument,
+    QTextFormat,
 )
-from PySide6.QtWidgets import QFrame, QSizePolicy, QTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QFrame, QSizePolicy, QTextEdit, QWidget
 
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.mail.text.template_engine import find_merge_field
 from secretariat.features.mail.text.template_parser import (
+    Paragraph,
+    TemplateBranch,
     TemplateConditionalNode,
     TemplateFieldNode,
     TemplateNode,
+    TemplateRawNode,
     TemplateTextNode,
+    describe_condition,
     evaluate_condition,
     parse_template,
     unparse_template,
 )
-from secretariat.features.mail.ui.template_editor.merge_field_tiles import (
-    CHOICE,
-    NAME,
-    OBJECT_CHAR,
-    PASSAGE_PATH,
-    RAW,
-    STRONG,
-    TILE,
-    MergeFieldTileRenderer,
-    build_tile_format,
-    describe_tile,
-)
-from secretariat.ui import theme
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.widgets.basic_controls import column, label, row
+from secretariat.ui.widgets.layout_containers import Panel
 
+OBJECT_CHAR = "\ufffc"
+TILE = int(QTextFormat.ObjectTypes.UserObject.value) + 1
+_PROPERTY = int(QTextFormat.Property.UserProperty.value)
+PASSAGE_PATH, RAW, CHOICE, NAME, TONE, STRONG = range(_PROPERTY + 1, _PROPERTY + 7)
+_PADDING = 5
 _ROOT = "0"
 _LINE_HEIGHT = 130  # per cent
 _SPLIT_MARK = "\x1e"
 _TEMPLATE_MIME_TYPE = "application/x-secretariat-letter"
 # Template syntax cannot be typed: the second character of these pairs is ignored.
 _SYNTAX_TOKENS = ("{{", "{%", "{#", "**")
+_MARGIN = 28
+
+
+def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the (label, tone) of a merge field's tile; a field common to all recipients shows its value."""
+    field = find_merge_field(part.name) if isinstance(part, TemplateFieldNode) else None
+    if not isinstance(part, TemplateFieldNode) or field is None or not field.label:
+        return _("Passage kept as it is"), "warn"
+    if field.is_personal:
+        return field.sign or _(field.label), "accent"
+    value = str(values.get(part.name, "")) or _(field.label)
+    return value[:1].upper() + value[1:] if "|capitalize" in part.raw else value, "neutral"
+
+
+def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: bool = False) -> None:
+    """Draw a merge field as one line of text in a rounded box."""
+    look = theme.current()
+    painter.save()
+    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+    painter.setPen(Qt.PenStyle.NoPen)
+    painter.setBrush(look.color(f"{tone}_soft"))
+    painter.drawRoundedRect(rect, 4, 4)
+    font = tile_font(tone, strong=strong)
+    metrics = QFontMetricsF(font)
+    painter.setFont(font)
+    painter.setPen(look.color(badge_and_gauge_painting.get_tone_text_token(tone)))
+    top = rect.top() + (rect.height() - metrics.height()) / 2
+    painter.drawText(QPointF(rect.left() + _PADDING, top + metrics.ascent()), text)
+    painter.restore()
+
+
+def tile_font(tone: str, *, strong: bool = False) -> Any:
+    return theme.current().font("bodyb" if strong else "bodym" if tone == "accent" else "body")
+
+
+def tile_width(text: str, tone: str, *, strong: bool = False) -> float:
+    return QFontMetricsF(tile_font(tone, strong=strong)).horizontalAdvance(text) + 2 * _PADDING
+
+
+class MergeFieldTileRenderer(QPyTextObject):
+    """Draw tiles in a text document; a tile without a name is a currently empty conditional passage."""
+
+    def intrinsicSize(self, _document: QTextDocument, _position: int, text_format: QTextFormat) -> QSizeF:
+        name = str(text_format.property(NAME) or "")
+        if not name:
+            return QSizeF(0, 1)
+        tone, strong = str(text_format.property(TONE)), bool(text_format.property(STRONG))
+        height = QFontMetricsF(tile_font(tone, strong=strong)).height()
+        return QSizeF(tile_width(name, tone, strong=strong), height)
+
+    def drawObject(
+        self,
+        painter: QPainter,
+        rect: QRectF | QRect,
+        _document: QTextDocument,
+        _position: int,
+        text_format: QTextFormat,
+    ) -> None:
+        name = str(text_format.property(NAME) or "")
+        if name:
+            draw_tile(
+                painter, QRectF(rect), name, str(text_format.property(TONE)), strong=bool(text_format.property(STRONG))
+            )
+
+
+def build_tile_format(plain: QTextCharFormat, raw: str, name: str, tone: str, choice: int = -1) -> QTextCharFormat:
+    """Build the character format of a merge field's tile.
+
+    ``raw`` is its template source; ``choice`` is the node index of a currently empty conditional passage.
+    """
+    char_format = QTextCharFormat(plain)
+    char_format.setObjectType(TILE)
+    char_format.setVerticalAlignment(QTextCharFormat.VerticalAlignment.AlignBottom)
+    for key, value in ((RAW, raw), (NAME, name), (TONE, tone), (CHOICE, choice)):
+        char_format.setProperty(key, value)
+    return char_format
 
 
 class ParagraphEditor(QTextEdit):
@@ -422,3 +506,109 @@ class _SourceSerializer:
 
 def _normalize_newline(char: str) -> str:
     return "\n" if char in "\u2028\u2029" else char
+
+
+class BoxedTextBar(QWidget):
+    """Draw the bar to the left of paragraphs that are printed in a box."""
+
+    def __init__(self, *, is_shown: bool) -> None:
+        super().__init__()
+        self._is_shown = is_shown
+        self.setFixedWidth(3 if is_shown else 0)
+
+    def paintEvent(self, _event: QPaintEvent) -> None:
+        painter = QPainter(self)
+        painter.fillRect(self.rect(), theme.current().color("accent"))
+        painter.end()
+
+
+class ParagraphRow(QFrame):
+    """Show a paragraph with its condition and checkbox, or a placeholder. The checkbox emits ``switched``."""
+
+    switched = Signal()
+
+    def __init__(
+        self,
+        paragraph: Paragraph,
+        values: Mapping[str, Any],
+        people: Sequence[Mapping[str, Any]],
+        hints: Sequence[str],
+        *,
+        is_boxed: bool,
+        is_small: bool = False,
+    ) -> None:
+        """Build the row; ``is_small`` leaves no margin for the checkbox."""
+        super().__init__()
+        self.paragraph = paragraph
+        self.text: ParagraphEditor | None = None
+        self.box: QCheckBox | None = None
+        margin = 0 if is_small else _MARGIN
+        layout = column(spacing=2, margins=() if is_small else (0, 2, 0, 2))
+        self.setLayout(layout)
+        if (placeholder := paragraph.placeholder) is not None:
+            if not placeholder.label:  # the start and end of a box are shown only by the bar
+                self.setFixedHeight(0)
+                return
+            card = Panel("card", margins=(12, 8, 12, 8), spacing=0)
+            card.add(row(label(_(placeholder.label), "strong"), label(_(placeholder.origin), "muted"), None))
+            layout.addLayout(row(card, margins=(margin, 0, 0, 0)))
+            return
+        body = column(spacing=2)
+        if paragraph.condition or paragraph.is_off:
+            body.addLayout(self._build_header(people))
+        applies = not paragraph.is_off and evaluate_condition(paragraph.condition, values)
+        self.text = ParagraphEditor()
+        self.text.setAccessibleName(_("Paragraph of the letter"))
+        is_hint = unparse_template(paragraph.nodes).rstrip(". \n") in hints
+        self.text.show_nodes(self.nodes(), values, faint=not applies, is_hint=is_hint)
+        self.text.setReadOnly(paragraph.is_off)
+        body.addWidget(self.text)
+        edge = BoxedTextBar(is_shown=is_boxed)
+        side = QWidget()
+        side.setFixedWidth(margin)
+        if self.box is not None:
+            side.setLayout(column(self.box, None, spacing=0))
+        layout.addLayout(row(side, edge, 9 if is_boxed else 0, body, spacing=0))
+
+    def _build_header(self, people: Sequence[Mapping[str, Any]]) -> Any:
+        condition = describe_condition(self.paragraph.condition)
+        when = _("When {condition}", condition=condition) if condition else _("In some cases")
+        if not self.paragraph.condition:
+            when = _("Left out")
+        self.box = QCheckBox()
+        self.box.setChecked(not self.paragraph.is_off)
+        self.box.setAccessibleName(when)
+        self.box.setEnabled(self.paragraph.may_be_off)
+        self.box.toggled.connect(self.switched)
+        count = sum(evaluate_condition(self.paragraph.condition, values) for values in people)
+        shares = {0: _("nobody this time"), len(people): _("all")}
+        share = shares.get(count, _("{count} of {total}", count=count, total=len(people))) if people else ""
+        return row((label(capitalise_first(when), "muted", wrap=True), 1), label(share, "muted"), spacing=12)
+
+    def nodes(self) -> tuple[Any, ...]:
+        """Return the paragraph's editable nodes, without the enclosing condition."""
+        nodes = self.paragraph.nodes
+        if self.paragraph.condition:
+            (choice,) = nodes
+            assert isinstance(choice, TemplateConditionalNode)
+            return choice.cases[0].body
+        return nodes
+
+    def body_source(self) -> str:
+        """Return the paragraph's current template source, without its condition."""
+        return self.text.source() if self.text is not None else unparse_template(self.paragraph.nodes)
+
+    def wrap_in_condition(self, inner: str) -> str:
+        """Wrap template source in the paragraph's condition, if it has one."""
+        if not self.paragraph.condition:
+            return inner
+        (choice,) = self.paragraph.nodes
+        assert isinstance(choice, TemplateConditionalNode)
+        case: TemplateBranch = choice.cases[0]
+        return case.opening + inner + choice.closing
+
+    def source(self) -> str:
+        """Return the paragraph's template source as stored, with the blank lines that follow it."""
+        text = self.wrap_in_condition(self.body_source())
+        is_off = self.box is not None and not self.box.isChecked()
+        return (f"{{#éteint {text}#}}" if is_off else text) + self.paragraph.gap

@@ -1,4 +1,4 @@
-"""Edit a letter template as a column of rendered paragraphs and placeholders."""
+"""Edit a letter template as paragraphs, with popups for its merge fields and conditional passages."""
 
 from __future__ import annotations
 
@@ -6,25 +6,31 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, QRect, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
-from PySide6.QtWidgets import QFrame, QWidget
+from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
 
-from secretariat.features.mail.text.template_engine import BOX, BOX_END, TemplateType
-from secretariat.features.mail.text.template_parser import Paragraph, parse_paragraphs, parse_template, unparse_template
-from secretariat.features.mail.ui.template_editor.conditional_passage_popup import (
-    ConditionalCasesPopup,
-    find_channel_passage,
-    replace_case_body,
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.mail.text.template_engine import BOX, BOX_END, TemplateType, find_merge_field
+from secretariat.features.mail.text.template_parser import (
+    Paragraph,
+    TemplateBranch,
+    TemplateConditionalNode,
+    TemplateNode,
+    describe_condition,
+    evaluate_condition,
+    parse_paragraphs,
+    parse_template,
+    unparse_template,
 )
-from secretariat.features.mail.ui.template_editor.merge_field_list import MergeFieldList, MergeFieldMenu
-from secretariat.features.mail.ui.template_editor.merge_field_value_popup import FieldOriginPopup
-from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
-from secretariat.features.mail.ui.template_editor.paragraph_row import ParagraphRow
-from secretariat.features.mail.ui.template_editor.popup_base import get_global_cursor_rect
-from secretariat.ui.widgets.basic_controls import column
+from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList, MergeFieldMenu
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, ParagraphRow
+from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
+_POPUP_WIDTH, _POPUP_GAP = 400, 6
+_FOCUS_STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}
 _GAP = "\n\n"
 _EMPTY = "…"  # stands in for a new paragraph, which would vanish if empty
 _STILL_EMPTY = re.compile(rf"{_GAP}{_EMPTY}(?={_GAP}|\Z)")
@@ -39,6 +45,181 @@ _PARAGRAPH_STEPS = {
     _KEYS.MoveToNextPage: 3,
     _KEYS.MoveToEndOfDocument: _END,
 }
+
+
+class EditorPopup(QFrame):
+    """Float over the editor and close when the focus moves elsewhere; ``initial_focus`` is optional."""
+
+    def __init__(self, title: str, parent: QWidget) -> None:
+        self._window = parent.window()
+        super().__init__(self._window)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.setProperty("panel", "dialog")
+        self.setFixedWidth(_POPUP_WIDTH)
+        close = icon_button("x", _("Close"), on=self.close)
+        self.content = column(row(label(title, "strong"), None, close), margins=(16, 12, 16, 16))
+        self.setLayout(self.content)
+        self.initial_focus: QWidget | None = None
+
+    def open_at(self, anchor: QRect) -> None:
+        """Show the popup below a rectangle in screen coordinates, or above it if space is lacking."""
+        self.show()
+        self.raise_()
+        # let each field fit its text first
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+        self.adjustSize()
+        bounds, position = self._window.rect(), self._window.mapFromGlobal(anchor.topLeft())
+        top = position.y() + anchor.height() + _POPUP_GAP
+        if top + self.height() > bounds.height():
+            top = max(0, position.y() - _POPUP_GAP - self.height())
+        self.move(max(0, min(position.x(), bounds.width() - self.width())), top)
+        if self.initial_focus is not None:
+            self.initial_focus.setFocus()
+        app = QApplication.instance()
+        assert isinstance(app, QApplication)
+        app.focusChanged.connect(self._on_focus_changed)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Close the popup on Escape."""
+        if event.key() == Qt.Key.Key_Escape:
+            self.close()
+        else:
+            super().keyPressEvent(event)
+
+    def _on_focus_changed(self, _before: QWidget | None, focused: QWidget | None) -> None:
+        if focused is not None and focused is not self and not self.isAncestorOf(focused):
+            self.close()
+
+
+def get_global_cursor_rect(text: QTextEdit) -> QRect:
+    """Return the rectangle of an editor's text cursor in screen coordinates."""
+    rect = text.cursorRect()
+    return QRect(text.viewport().mapToGlobal(rect.topLeft()), rect.size())
+
+
+class ConditionalCasesPopup(EditorPopup):
+    """Edit the cases of a conditional passage.
+
+    On closing, ``changed`` is emitted with the path and text of each edited case. Escape discards the edits.
+    """
+
+    changed = Signal(str, str)
+    focus_released = Signal()  # the editor should take the focus back
+
+    def __init__(self, nodes: Sequence[TemplateNode], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
+        super().__init__(_("This passage adapts"), parent)
+        passage = _find_passage(nodes, path)
+        path_prefix = path.rsplit(".", 1)[0]
+        active_index = next(
+            (index for index, case in enumerate(passage.cases) if evaluate_condition(case.condition, values)), -1
+        )
+        self.fields: list[tuple[str, str, ParagraphEditor]] = []
+        for index, case in enumerate(passage.cases):
+            pill = Pill(_("This time"), "accent", "none", parent=self) if index == active_index else None
+            caption = _format_case_label(passage.cases, case)
+            self.content.addLayout(row(label(caption, "field"), *((pill,) if pill else ()), None))
+            field = ParagraphEditor(is_framed=True)
+            field.setAccessibleName(caption)
+            field.show_nodes(case.body, values)
+            field.installEventFilter(self)
+            self.content.addWidget(field)
+            self.fields.append((f"{path_prefix}.{index}", field.source(), field))
+        done = button(_("Keep"), "primary", compact=True, on=self.close)
+        self.content.addLayout(row((label(_("Esc leaves it as it was"), "small"), 1), done, KeyCap("Return")))
+        self.initial_focus = self.fields[max(0, active_index)][2]
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Cycle through the cases with Tab; close on Enter, even with Ctrl, without saving the template."""
+        if not isinstance(event, QKeyEvent) or event.key() not in _FOCUS_STEPS:
+            return False
+        event.accept()
+        if event.type() == QEvent.Type.KeyPress and (step := _FOCUS_STEPS[Qt.Key(event.key())]):
+            fields = [field for _path, _before, field in self.fields]
+            index = next(index for index, field in enumerate(fields) if field is watched)
+            fields[(index + step) % len(fields)].setFocus()
+        elif event.type() == QEvent.Type.KeyPress:
+            self.close()
+        return True
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Discard the edits and close on Escape."""
+        if event.key() == Qt.Key.Key_Escape:
+            self.fields.clear()
+        super().keyPressEvent(event)
+
+    def closeEvent(self, event: Any) -> None:
+        """Emit ``changed`` for each edited branch and give the focus back."""
+        fields, self.fields = self.fields, []
+        had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
+        for path, before, field in fields:
+            if field.source() != before:
+                self.changed.emit(path, field.source())
+        if had_focus:
+            self.focus_released.emit()
+        super().closeEvent(event)
+
+
+def _format_case_label(cases: Sequence[TemplateBranch], case: TemplateBranch) -> str:
+    if case.condition:
+        return capitalise_first(describe_condition(case.condition)) or _("In some cases")
+    opposite = describe_condition(f"not ({cases[0].condition})") if len(cases) == 2 else ""
+    return capitalise_first(opposite) or _("Otherwise")
+
+
+def _find_passage(nodes: Sequence[TemplateNode], path: str) -> TemplateConditionalNode:
+    """Return the conditional passage that a path leads to."""
+    innermost: TemplateConditionalNode | None = None
+    for step in path.split("/")[1:]:
+        rank, index = map(int, step.split("."))
+        passage = nodes[rank]
+        assert isinstance(passage, TemplateConditionalNode)
+        innermost, nodes = passage, passage.cases[index].body
+    assert innermost is not None
+    return innermost
+
+
+def find_channel_passage(nodes: Sequence[TemplateNode], path: str) -> str:
+    """Return the path of the enclosing passage that differs by e-mail and on paper, or an empty string."""
+    steps = path.split("/")
+    ancestors = ("/".join(steps[:count]) for count in range(2, len(steps) + 1))
+    return next(
+        (ancestor for ancestor in ancestors if "by_email" in _find_passage(nodes, ancestor).cases[0].condition), ""
+    )
+
+
+def replace_case_body(
+    nodes: Sequence[TemplateNode], path: str, body: Sequence[TemplateNode]
+) -> tuple[TemplateNode, ...]:
+    """Return the template nodes with one case's body replaced; ``path`` is ``0/rank.case/rank.case``."""
+    root, step, *rest = path.split("/")
+    rank, index = map(int, step.split("."))
+    passage = nodes[rank]
+    assert isinstance(passage, TemplateConditionalNode)
+    case = passage.cases[index]
+    inner = replace_case_body(case.body, "/".join([root, *rest]), body) if rest else tuple(body)
+    changed = TemplateBranch(case.opening, case.condition, inner)
+    cases = (*passage.cases[:index], changed, *passage.cases[index + 1 :])
+    return (*nodes[:rank], TemplateConditionalNode(cases, passage.closing), *nodes[rank + 1 :])
+
+
+class FieldOriginPopup(EditorPopup):
+    """Show a merge field's value without taking the focus; ``edit_requested`` carries the field name."""
+
+    edit_requested = Signal(str)
+
+    def __init__(self, name: str, values: Mapping[str, Any], parent: QWidget) -> None:
+        field = find_merge_field(name)
+        assert field is not None
+        super().__init__(_(field.label), parent)
+        self.content.addWidget(label(str(values.get(name, "")) or _("Nothing is known here"), wrap=True))
+        if field.origin is not None:
+            self.open = button(_("Open"), "link", on=self._on_open_clicked, compact=True)
+            self.content.addLayout(row(label(_(field.origin.label), "small"), None, self.open))
+        self._name = name
+
+    def _on_open_clicked(self) -> None:
+        self.close()
+        self.edit_requested.emit(self._name)
 
 
 class LetterTemplateEditor(ScrollColumn):
@@ -155,9 +336,9 @@ class LetterTemplateEditor(ScrollColumn):
     def _rebuild_rows(self, text: str, current: int, position: int = -1) -> None:
         """Rebuild the rows, keeping the scroll position and the cursor visible."""
         scroll_position = self.verticalScrollBar().value()
-        for row in self._paragraph_rows:
-            row.hide()
-            row.deleteLater()
+        for old_row in self._paragraph_rows:
+            old_row.hide()
+            old_row.deleteLater()
         self._paragraph_rows.clear()
         while self._rows_layout.count():
             self._rows_layout.takeAt(0)

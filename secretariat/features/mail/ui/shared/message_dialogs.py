@@ -1,35 +1,49 @@
-"""Show the stored copy of a sent message with its attachments."""
+"""Show one sent message, or list the messages of a mailing or a member."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QTextBrowser, QWidget
 
+from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
+from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+from secretariat.features.mail.ui.table_columns import (
+    build_delivery_columns,
+    build_member_mail_columns,
+    build_message_search_key,
+)
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
+from secretariat.ui.list_export import build_exportable_list, export_list_to_file
+from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
 from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
-from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
+from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
 from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
-_SIZE, _NAV_WIDTH = QSize(980, 680), 232
+_MESSAGE_SIZE, _NAV_WIDTH = QSize(980, 680), 232
 _PDF = "application/pdf"
+_LIST_SIZE = QSize(1028, 680)  # wide enough for a message dialog opened on top
 
 
 class SentMessageDialog(ModalDialog):
@@ -37,7 +51,7 @@ class SentMessageDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, context: UiContext, message: MessageRow) -> None:
         status = mailing_text.format_delivery_status(message, context.to_local_time, context.today())
-        super().__init__(parent, message.subject or message.title, f"{message.name} · {status}", size=_SIZE)
+        super().__init__(parent, message.subject or message.title, f"{message.name} · {status}", size=_MESSAGE_SIZE)
         self._context = context
         self.text = QTextBrowser()
         self.text.setAccessibleName(_("Message"))
@@ -167,5 +181,74 @@ class SentMessageDialog(ModalDialog):
 def open_sent_message(parent: QWidget, context: UiContext, message: MessageRow) -> SentMessageDialog:
     """Open a dialog with the stored copy of a message."""
     dialog = SentMessageDialog(parent, context, message)
+    dialog.open()
+    return dialog
+
+
+class MessageListDialog(ModalDialog):
+    """List and search messages; Enter opens the stored copy."""
+
+    def __init__(
+        self,
+        parent: QWidget,
+        context: UiContext,
+        title: str,
+        subtitle: str,
+        columns: Sequence[TableColumn],
+        read: Callable[[Application], tuple[MessageRow, ...]],
+    ) -> None:
+        super().__init__(parent, title, subtitle, size=_LIST_SIZE)
+        self.search = SearchField(_("Name, address, subject"), widths=(200, 280))
+        self.chips = ChipBar()
+        self.chips.add_state("all", _("All of them"))
+        self.chips.add_state("redo", _("To redo"))
+        self.model = RowTableModel(columns, search=build_message_search_key)
+        self.table = RowTableView(self.model, row_height=44, lead=12, name=f"{subtitle}, {title}")
+        self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+        self.search.connect_table(self.table)
+        self.body.addLayout(row(self.search, self.chips, None))
+        self.body.addWidget(wrap_in_card(self.table), 1)
+        self.add_button(
+            _("Export"),
+            icon="download",
+            on=lambda: export_list_to_file(context, self, build_exportable_list(self.table)),
+        )
+        self.add_button(_("Close"), on=self.accept)
+        self.table.activated_row.connect(lambda message: open_sent_message(self, context, message))
+        self.chips.chosen.connect(self._on_filter_chosen)
+        self._live = LiveQuery(self, context, read, self._show)
+        self.search.setFocus()
+
+    def _on_filter_chosen(self, key: str) -> None:
+        self.model.set_filter(
+            "state", (lambda message: message.state in NEEDS_REVIEW_STATES) if key == "redo" else None
+        )
+
+    def _show(self, messages: tuple[MessageRow, ...]) -> None:
+        self.model.replace(messages)
+        self.chips.set_counts(
+            {"all": len(messages), "redo": sum(message.state in NEEDS_REVIEW_STATES for message in messages)}
+        )
+
+
+def open_mailing_recipients(parent: QWidget, context: UiContext, mailing: MailingRow) -> MessageListDialog:
+    """Open a dialog that lists a mailing's recipients and their delivery status."""
+    columns = build_delivery_columns(context.to_local_time, context.today)
+    return _open(
+        MessageListDialog(
+            parent, context, _("Recipients"), mailing.title, columns, lambda app: app.outbox.messages(mailing.id)
+        )
+    )
+
+
+def open_member_messages(parent: QWidget, context: UiContext, party_id: int, name: str) -> MessageListDialog:
+    """Open a dialog that lists all mail sent to a member, which also serves data access requests."""
+    columns = build_member_mail_columns(context.to_local_time, context.today)
+    return _open(
+        MessageListDialog(parent, context, _("Mail"), name, columns, lambda app: app.outbox.party_messages(party_id))
+    )
+
+
+def _open(dialog: MessageListDialog) -> MessageListDialog:
     dialog.open()
     return dialog

@@ -1,4 +1,4 @@
-"""Show the template, sender, attachments and pre-send checklist on the right of the composer."""
+"""Provide the composer's header, and its panel of options with the checks made before sending."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.mail.rows import Enclosure
-from secretariat.features.mail.ui.composer.dry_run_validation import MailValidationResult
-from secretariat.features.mail.ui.composer.recipient_selection import DeliveryChannels
-from secretariat.features.mail.ui.composer.recipients_table import format_channels
+from secretariat.features.mail.ui.composer.recipients_panel import format_channels
+from secretariat.features.mail.ui.shared.composer_page import MailValidationResult
+from secretariat.features.mail.ui.shared.recipients import DeliveryChannels
 from secretariat.ui.widgets.basic_controls import (
+    Pill,
     ThemedIcon,
+    button,
     clear_layout,
     column,
     divider_line,
@@ -24,12 +26,47 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
+from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
 
-WIDTH = 304
+_HEADER_HEIGHT = 56
+_STATUS_SIGNS = {"ok": "done", "warn": "act"}
+OPTIONS_WIDTH = 304
 _MAX_NAMES = 4
 _SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
+
+
+class ComposerHeader(QFrame):
+    """Show the back button, the title and the status of the mailing being composed."""
+
+    back_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("panel", "surface")
+        self.back = button(
+            "", "quiet", icon="back", on=self.back_requested.emit, tip=_("Back; what was changed here is kept")
+        )
+        self.back.setAccessibleName(_("Back"))
+        self.title, self.subtitle = ElidedLabel("", "strong"), ElidedLabel("", "small")
+        self.status = Pill()
+        separator = divider_line(vertical=True)
+        separator.setFixedHeight(24)
+        titles = column(None, self.title, self.subtitle, None, spacing=0)
+        bar = wrap_layout(row(self.back, separator, (titles, 1), self.status, spacing=12, margins=(12, 0, 16, 0)))
+        bar.setFixedHeight(_HEADER_HEIGHT)
+        self.setLayout(column(bar, divider_line(), spacing=0))
+
+    def show_texts(self, title: str, subtitle: str) -> None:
+        """Set the header's title and subtitle; an empty subtitle is hidden."""
+        self.title.setText(title)
+        self.subtitle.setText(subtitle)
+        set_shown(self.subtitle, bool(subtitle))
+
+    def show_status(self, text: str, tone: str) -> None:
+        """Show the mailing's status in a pill, such as a missed deadline or the amount requested."""
+        self.status.set_state(text, tone or "neutral", _STATUS_SIGNS.get(tone, ""))
 
 
 class SendChecklistItem(QWidget):
@@ -65,7 +102,7 @@ class ComposerOptionsPanel(QFrame):
     def __init__(self) -> None:
         super().__init__()
         self.setProperty("panel", "surface")
-        self.setFixedWidth(WIDTH)
+        self.setFixedWidth(OPTIONS_WIDTH)
         self.text = SectionTitle(_("Message"), link=_("Change the text"), on_link=self.edit_requested.emit, icon="edit")
         self.kinds, self.senders = ComboField(), ComboField()
         self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))

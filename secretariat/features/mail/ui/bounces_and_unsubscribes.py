@@ -1,26 +1,32 @@
-"""Poll the readable mailboxes for bounces, shortly after sending and then at regular intervals."""
+"""Record bounces and unsubscribe replies, from the mailboxes or from a file dropped on the window."""
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Mapping
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.core.progress import Progress
 from secretariat.core.routes import MailingRoute
+from secretariat.features.mail.rows import MessageRow
+from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.mail.bounces_and_unsubscribes import MailboxScanResult
-    from secretariat.ui.context import UiContext
 
 _AFTER_SENDING_MS, _POLL_INTERVAL_MS = 60_000, 900_000
+_MAX_FILE_BYTES = 64 * 1024 * 1024
 
 
 class BounceWatcher(QObject):
@@ -91,3 +97,36 @@ class BounceWatcher(QObject):
 
     def _on_job_ended(self) -> None:
         self._job = None
+
+
+def import_dropped_email(context: UiContext, file: Path) -> None:
+    """Record the bounce or opt-out in an ``.eml`` file, in the background.
+
+    A bounce opens its mailing; an opt-out is reported by the notice of the action.
+    """
+    app = context.opened
+
+    def read(_progress: Progress) -> MessageRow | str:
+        if file.suffix.casefold() != ".eml":
+            raise UserError(
+                N_(
+                    "Outlook kept this message in a form of its own: forward it to yourself as an attachment, "
+                    "then drop the attachment here."
+                )
+            )
+        try:
+            content = read_user_file(file, _MAX_FILE_BYTES)
+        except OSError as error:
+            raise UserError(N_("“{name}” is no longer there: it was moved or deleted."), name=file.name) from error
+        if len(content) > _MAX_FILE_BYTES:
+            return ""
+        return app.outbox.import_bounce_report(content) or app.outbox.import_unsubscribe_reply(content)
+
+    def on_done(result: MessageRow | str) -> None:
+        if isinstance(result, MessageRow):
+            context.go_to(MailingRoute(result.mailing_id))
+        elif not result:
+            message = _("“{name}” tells of no message that was sent from here.", name=file.name)
+            context.notify(message, kind="refused")
+
+    act(context, read, on_done=on_done)

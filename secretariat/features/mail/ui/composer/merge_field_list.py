@@ -15,8 +15,7 @@ from secretariat.features.association.default_letter_texts import load_stock_par
 from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS
 from secretariat.features.mail.text.template_engine import TemplateType, find_custom_merge_fields
 from secretariat.features.mail.text.template_parser import TemplateFieldNode
-from secretariat.features.mail.ui.template_editor.merge_field_tiles import describe_tile, draw_tile, tile_width
-from secretariat.features.mail.ui.template_editor.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, describe_tile, draw_tile, tile_width
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import label

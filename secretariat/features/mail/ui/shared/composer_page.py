@@ -1,0 +1,555 @@
+"""Provide the page that checks, previews and sends a mailing, on which the composer and the newsletter build."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QFrame, QWidget
+from shiboken6 import isValid
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import Reason, _, ngettext
+from secretariat.core.locale_formatting import format_time
+from secretariat.core.progress import Progress
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.features.mail.accounts import MailAccount
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.rules import SEND_DELAY_S
+from secretariat.features.mail.ui.account_dialog import open_account_dialog
+from secretariat.features.mail.ui.composer.preview import (
+    MailPreviewPane,
+    MailPreviewRequest,
+    count_letter_pages,
+    find_longer_letters,
+)
+from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
+from secretariat.features.mail.ui.shared.delivery_status_text import (
+    build_send_summary,
+    format_queued_notice,
+    format_send_label,
+)
+from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, RecipientSelection
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.context import Notice, UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import PrintPreview, preview_print, show_pdf
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, row, shortcut_hint, wrap_layout
+from secretariat.ui.widgets.charts import Legend
+
+_DEBOUNCE_MS = 150
+_MAX_COUNTED, _MAX_NAMED = 500, 60
+FOOT_HEIGHT = 63
+NARROW_COMPOSER_WIDTH = 1100
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailValidationResult:
+    """Hold the result of rendering a text for all recipients.
+
+    ``errors`` and ``versions`` (variant names) are keyed by party id; ``fault`` is an error common to all recipients.
+    """
+
+    text: Correspondence
+    errors: Mapping[int, Reason] = field(default_factory=dict)
+    versions: Mapping[int, str] = field(default_factory=dict)
+    fault: str = ""
+
+
+def validate_correspondence(
+    text: Correspondence, addressees: Sequence[Addressee], progress: Progress
+) -> MailValidationResult:
+    """Render the text for every addressee and collect the errors and variant names."""
+    errors: dict[int, Reason] = {}
+    versions: dict[int, str] = {}
+    for done, addressee in enumerate(addressees):
+        progress.update(done, len(addressees))
+        try:
+            text.build_letter(addressee, by_email=bool(addressee.email))
+        except UserError as error:
+            errors[addressee.party_id] = (error.message, error.values)
+        else:
+            versions[addressee.party_id] = text.format_variant_name(addressee)
+    if not versions and len({message for message, _values in errors.values()}) == 1:
+        message, values = next(iter(errors.values()))
+        return MailValidationResult(text=text, fault=_(message, **values))
+    return MailValidationResult(text=text, errors=errors, versions=versions)
+
+
+class MailValidator(QObject):
+    """Validate one correspondence at a time in the background, cancelling the previous run."""
+
+    def __init__(self, context: UiContext, on_done: Callable[[MailValidationResult], object], parent: QObject) -> None:
+        super().__init__(parent)
+        self._context, self._on_done = context, on_done
+        self._job: Job | None = None
+        self._text: Correspondence | None = None
+
+    def start(self, text: Correspondence, addressees: Sequence[Addressee]) -> None:
+        """Start validating a text; the result is reported unless another validation starts first."""
+        self.stop()
+        self._text = text
+        self._job = job = act(
+            self._context,
+            lambda progress: validate_correspondence(text, addressees, progress),
+            on_done=self._on_validated,
+            owner=self,
+            lane="files",
+        )
+        job.hide_progress()
+        job.ended.connect(lambda: self._on_job_ended(job))
+
+    def stop(self) -> None:
+        """Cancel the running validation."""
+        self._text = None
+        if self._job is not None:
+            self._job.cancel()
+
+    def _on_validated(self, checked: MailValidationResult) -> None:
+        if checked.text is self._text and self._context.app is not None:
+            self._on_done(checked)
+
+    def _on_job_ended(self, job: Job) -> None:
+        if self._job is job:
+            self._job = None
+
+
+class LetterPageCounter(QObject):
+    """Count the pages of all paper letters in the background, then emit ``counted``.
+
+    ``pages`` is 0 until then, and for more than 500 letters. For up to 60 letters, ``longer`` names the recipients of
+    letters with extra pages.
+    """
+
+    counted = Signal()
+
+    def __init__(self, context: UiContext, parent: QObject) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._request: tuple[Correspondence, tuple[Addressee, ...], tuple[str, ...]] | None = None
+        self.pages = 0
+        self.longer: tuple[str, ...] = ()
+        self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self._start)
+
+    def schedule(self, text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Schedule a page count, unless the inputs are unchanged."""
+        request, before = (text, tuple(addressees), tuple(keys)), self._request
+        if before is None or text is not before[0] or request[1:] != before[1:]:
+            self._request, self.pages, self.longer = request, 0, ()
+            self._debounce.start()
+
+    def _start(self) -> None:
+        request = self._request
+        if request is not None and 0 < len(request[1]) <= _MAX_COUNTED:
+
+            def count(_progress: Progress) -> tuple[object, int, tuple[str, ...]]:
+                pages, letters = count_letter_pages(*request), len(request[1])
+                return (
+                    request,
+                    pages,
+                    find_longer_letters(*request) if pages % letters and letters <= _MAX_NAMED else (),
+                )
+
+            act(
+                self._context, count, on_done=self._on_counted, owner=self, on_refused=lambda _error: None, lane="files"
+            ).hide_progress()
+
+    def _on_counted(self, result: tuple[object, int, tuple[str, ...]]) -> None:
+        if result[0] is self._request and self._context.app is not None:
+            _request, self.pages, self.longer = result
+            self.counted.emit()
+
+
+class ComposerFooter(QFrame):
+    """Show the message counts by channel, the test e-mail button and the send button."""
+
+    test_requested = Signal()
+    send_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("panel", "surface")
+        self.counts = Legend()
+        self.test_button = button(_("Send me a trial"), icon="mail", on=self.test_requested.emit)
+        self.test_button.setToolTip(shortcut_hint(_("What is on the screen, to your own address"), "Ctrl+T"))
+        self.send = button(_("Send"), "primary", icon="send", on=self.send_requested.emit)
+        self.key = KeyCap("Ctrl+Return")
+        bar = wrap_layout(row((self.counts, 1), self.test_button, self.send, self.key, margins=(16, 0, 16, 0)))
+        bar.setFixedHeight(FOOT_HEIGHT)
+        self.setLayout(column(divider_line(), bar, spacing=0))
+
+    def show_counts(self, parts: Sequence[BarPart], verb: str, hint: str = "") -> None:
+        """Show the counts and label the send button with ``verb``; a ``hint`` disables sending and explains why."""
+        self.counts.set_parts(parts)
+        self.send.setText(verb)
+        self.send.setEnabled(not hint)
+        self.test_button.setEnabled(not hint)
+        self.send.setToolTip(hint)
+
+
+class BaseComposerPage(Page):
+    """Preview one recipient's message and send all of them. Subclasses choose the previewed recipient."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self.correspondence: Correspondence | None = None
+        self.validation: MailValidationResult | None = None
+        self.recipients, self.senders = RecipientSelection(), SenderSettings(context.settings)
+        self.message, self.foot = MailPreviewPane(context), ComposerFooter()
+        self.validator, self.page_counter = (
+            MailValidator(context, self._on_validated, self),
+            LetterPageCounter(context, self),
+        )
+        self.sending = ComposerSendActions(self)
+        self.message.stepped.connect(self.step)
+        self.message.versions.chosen.connect(self._show_version)
+        self.page_counter.counted.connect(self._update_footer)
+        self.foot.test_requested.connect(self.send_test)
+        self.foot.send_requested.connect(self.send)
+        for keys, call in (
+            ("Alt+Left", partial(self.step, -1)),
+            ("Alt+Right", partial(self.step, 1)),
+            ("Ctrl+T", self.send_test),
+            ("Ctrl+Return", self.run_default_action),
+        ):
+            key = QShortcut(QKeySequence(keys), self, context=Qt.ShortcutContext.WidgetWithChildrenShortcut)
+            key.setAutoRepeat(keys.startswith("Alt"))
+            key.activated.connect(call)
+
+    # Hooks for subclasses
+
+    def current_recipient(self) -> ComposerRecipient | None:
+        """Return the recipient being previewed, or None."""
+        raise NotImplementedError
+
+    def preview_recipient(self, party_id: int) -> None:
+        """Preview the message of the recipient with this party id."""
+        raise NotImplementedError
+
+    def step(self, by: int) -> None:
+        """Preview the next (1) or previous (-1) recipient."""
+        raise NotImplementedError
+
+    def enclosure_keys(self) -> Collection[str]:
+        """Return the keys of the selected enclosures."""
+        raise NotImplementedError
+
+    def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
+        """Leave the page after queueing a mailing; return a callback that restores it on withdrawal."""
+        raise NotImplementedError
+
+    def show_empty_state(self, reader: ComposerRecipient | None) -> None:
+        """Explain why there is no message to preview."""
+        self.message.set_empty_state(_("Nobody is chosen"), "")
+
+    def show_test_sent(self, position: str) -> None:
+        """Show the time at which a test e-mail was sent."""
+
+    def list_proof_recipients(self) -> list[ComposerRecipient]:
+        """Return the recipients for a printed proof: those who get paper, or else all selected ones."""
+        selected = self.recipients.selected()
+        return list(filter(self.recipients.gets_letter, selected)) or selected
+
+    def order_variants(self, versions: Mapping[str, int]) -> Mapping[str, int]:
+        """Return the recipient counts by text variant, in display order."""
+        return versions
+
+    # Keys and buttons
+
+    def send_test(self) -> None:
+        """Send the previewed message to the sender's own address."""
+        self.sending.send_test()
+
+    def send(self) -> None:
+        """Queue the mailing in the outbox."""
+        self.sending.send()
+
+    def run_default_action(self) -> None:
+        """Handle Ctrl+Enter by sending the mailing."""
+        self.send()
+
+    def print_rows(self) -> None:
+        """Handle Ctrl+P by previewing a proof of the letters."""
+        self.sending.preview_proof()
+
+    # Validation
+
+    def start_validation(self) -> None:
+        """Render every recipient's message in the background to find errors."""
+        if self.correspondence is None:
+            return
+        self.validation = None
+        self.validator.start(self.correspondence, self.recipients.eligible_addressees())
+        self.refresh_summary()
+
+    def _on_validated(self, checked: MailValidationResult) -> None:
+        self.validation = checked
+        self.recipients.set_errors(checked.errors)
+        self.refresh_summary()
+
+    # Selected recipients and preview
+
+    def count_messages(self) -> tuple[int, int]:
+        """Return the numbers of (e-mails, letters) to send."""
+        selected = self.recipients.selected()
+        return sum(map(self.recipients.gets_email, selected)), sum(map(self.recipients.gets_letter, selected))
+
+    def refresh_summary(self) -> None:
+        """Update the variants, counts and preview after the recipients or options changed."""
+        text, selected = self.correspondence, self.recipients.selected()
+        if text is None:
+            return
+        versions = self.validation.versions if self.validation is not None else {}
+        counts = Counter(versions[recipient.id] for recipient in selected if recipient.id in versions)
+        self.message.versions.show_variants(self.order_variants(counts), text.versions_title)
+        postal_addressees = [recipient.addressee for recipient in selected if self.recipients.gets_letter(recipient)]
+        self.page_counter.schedule(
+            text, postal_addressees if self.validation is not None else (), self.enclosure_keys()
+        )
+        self._update_footer()
+        self.refresh_preview()
+
+    def _update_footer(self) -> None:
+        emails, letters = self.count_messages()
+        if self.correspondence is not None and self.correspondence.obstacle and self.recipients.selected():
+            self.message.show_obstacle(self.correspondence.obstacle, self.correspondence.remedy)
+        else:
+            self.message.show_obstacle(self._find_obstacle() if self.recipients.selected() else "")
+        send_label = format_send_label(emails, letters, are_drafts=self.senders.prefers_drafts)
+        duration_text = self.senders.format_sending_time(
+            emails, self.context.to_local_time(self.context.opened.clock.now())
+        )
+        parts = build_send_summary(emails, letters, duration_text=duration_text, pages=self.page_counter.pages)
+        self.foot.show_counts(
+            parts, send_label, self._find_obstacle() or ("" if self.validation else _("Reading every text"))
+        )
+
+    def _find_obstacle(self) -> str:
+        """Return why sending is blocked, or an empty string."""
+        assert self.correspondence is not None
+        if not self.recipients.selected():
+            return _("Choose at least one person")
+        return self.correspondence.obstacle or (self.validation.fault if self.validation is not None else "")
+
+    def refresh_preview(self) -> None:
+        """Preview the current recipient's message."""
+        reader, text = self.current_recipient(), self.correspondence
+        selected = self.recipients.selected()
+        if text is None or reader is None or not selected:
+            self.message.show_position("", 0, 0)
+            self.show_empty_state(reader)
+            self.message.show_preview(None)
+            return
+        position = next(
+            (position for position, recipient in enumerate(selected, start=1) if recipient.id == reader.id), 0
+        )
+        self.message.show_position(reader.addressee.name, position, len(selected))
+        if self.validation is not None:
+            self.message.versions.set_current(self.validation.versions.get(reader.id, ""))
+        self.message.show_preview(self.build_preview_request(text, reader))
+
+    def build_preview_request(self, text: Correspondence, reader: ComposerRecipient) -> MailPreviewRequest:
+        """Build the request to preview a recipient's message with the selected channels and enclosures."""
+        return MailPreviewRequest(
+            text=text,
+            addressee=self.recipients.build_addressee(reader),
+            by_email=self.recipients.gets_email(reader),
+            on_paper=self.recipients.gets_letter(reader),
+            keys=self.enclosure_keys(),
+        )
+
+    def _show_version(self, name: str) -> None:
+        assert self.validation is not None
+        readers = [
+            recipient for recipient in self.recipients.selected() if self.validation.versions.get(recipient.id) == name
+        ]
+        if readers:
+            self.preview_recipient(self.pick_sample_recipient(readers).id)
+
+    def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
+        """Choose which recipient of a text variant to preview."""
+        return readers[0]
+
+    def show_senders(self) -> None:
+        """Show the sender in the preview, and the test button if a test can be sent."""
+        sender = self.senders.sender()
+        self.message.mail.show_sender(sender.name, sender.address)
+        self.foot.test_button.setVisible(self.can_send_test)
+
+    @property
+    def can_send_test(self) -> bool:
+        """Return whether a test e-mail can be sent: not with drafts or a read-only database."""
+        return not self.senders.prefers_drafts and not self.context.opened.store.is_read_only
+
+
+def list_accounts_without_password(app: Application) -> tuple[MailAccount, ...]:
+    """Return the mail accounts whose password still has to be entered."""
+    return tuple(account for account in app.accounts() if not account.has_password)
+
+
+class ComposerSendActions(QObject):
+    """Run one send action at a time, asking first for a sender account if there is none."""
+
+    def __init__(self, page: BaseComposerPage) -> None:
+        super().__init__(page)
+        self._page, self._context = page, page.context
+        self._job: Job | None = None
+
+    @property
+    def is_running(self) -> bool:
+        return self._job is not None
+
+    def send_test(self) -> None:
+        """Send the previewed message to the sender's own address."""
+        page, text, reader = self._page, self._page.correspondence, self._page.current_recipient()
+        if text is None or reader is None or self._job is not None or not self._ensure_sender(self.send_test):
+            return
+        app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
+        self._start_job(
+            lambda _p: send_test_email(app, text, reader.addressee, enclosures=keys, sender=sender), self._on_test_sent
+        )
+
+    def _on_test_sent(self, address: str) -> None:
+        now = self._context.to_local_time(self._context.opened.clock.now())
+        self._page.show_test_sent(format_time(now.time()))
+        self._context.notify(_("Trial sent to {address}", address=address))
+
+    def preview_proof(self) -> None:
+        """Open a print preview of the letters without recording anything as sent."""
+        page, text, keys = self._page, self._page.correspondence, self._page.enclosure_keys()
+        addressees = [page.recipients.build_addressee(recipient) for recipient in page.list_proof_recipients()]
+        if text is not None and addressees:
+            preview_print(
+                self._context,
+                page,
+                lambda target, progress: text.write_pages(target, addressees, keys, progress),
+                title=ngettext("Proof of {count} letter", "Proof of {count} letters", len(addressees)),
+                file_name=_("Proof") + f" {text.mailing_title}.pdf",
+                progress_title=_("Writing the messages"),
+            )
+
+    def send(self) -> None:
+        """Queue the mailing in the outbox and open its letters in the print preview."""
+        page, text = self._page, self._page.correspondence
+        channels_by_party = {
+            recipient.id: page.recipients.get_channels(recipient) for recipient in page.recipients.selected()
+        }
+        may_send = page.foot.send.isVisible() and page.foot.send.isEnabled()
+        if text is None or not channels_by_party or self._job is not None or not may_send:
+            return
+        party_ids = {addressee.party_id for addressee in text.addressees}
+        missing = next((recipient for recipient in page.recipients.selected() if recipient.id not in party_ids), None)
+        if missing is not None:
+            message = _(
+                "Nothing was sent: this text does not reach {name}, who is ticked.", name=missing.addressee.name
+            )
+            self._context.notify(message, kind="refused")
+            return
+        emails, letters = page.count_messages()
+        if emails and not self._ensure_sender(self.send):
+            return
+        app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
+        has_drafts = bool(emails) and not sender
+        folder = (page.senders.folder or ask_folder(page, _("Folder for the drafts"))) if has_drafts else None
+        if has_drafts and folder is None:
+            return
+        pages = (
+            register_temp_path(ensure_private_temp_folder("letters") / safe_file_name(f"{text.mailing_title}.pdf"))
+            if letters
+            else None
+        )
+
+        def work(progress: Progress) -> tuple[list[Path], int, bytes]:
+            mailing_id = queue_mailing(
+                app,
+                text,
+                channels_by_party,
+                enclosures=keys,
+                sender=sender,
+                letters_to=pages,
+                held_s=SEND_DELAY_S,
+                progress=progress,
+            )
+            drafts = app.draft_files.write(mailing_id, folder, progress) if folder is not None else []
+            return drafts, mailing_id, pages.read_bytes() if pages is not None else b""
+
+        def on_done(result: tuple[list[Path], int, bytes]) -> None:
+            self._on_queued(text.mailing_title, emails, letters, *result)
+
+        self._start_job(work, on_done, _("Writing the messages"))
+
+    def _ensure_sender(self, then: Callable[[], None]) -> bool:
+        """Return whether sending is set up; if not, open the account dialog and call ``then`` afterwards."""
+        page = self._page
+        account = page.senders.find_account_needing_password()
+        if page.senders.is_ready and account is None:
+            return True
+
+        def on_account_chosen() -> None:
+            page.senders.mark_password_entered()
+            page.show_senders()
+            page.refresh_summary()
+            then()
+
+        open_account_dialog(page.window(), self._context, on_account_chosen, account=account)
+        return False
+
+    def _start_job(self, work: Callable[[Progress], object], then: Callable[..., object], title: str = "") -> None:
+        self._job = act(self._context, work, on_done=then, owner=self._page, lane="files", title=title)
+        self._job.ended.connect(self._on_job_ended)
+
+    def _on_job_ended(self) -> None:
+        self._job = None
+
+    def _on_queued(
+        self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes
+    ) -> None:
+        """Leave the page, preview the letters and show a countdown notice that can withdraw the mailing."""
+        context, reopen = self._context, self._page.leave_after_sending(mailing_id)
+        preview = show_pdf(context, self._page.window(), title, f"{title}.pdf", pages) if pages else None
+
+        def text_at(seconds: int) -> str:
+            return format_queued_notice(emails, letters, 0 if drafts else seconds)
+
+        context.notices.posted.emit(
+            Notice(
+                text=text_at(SEND_DELAY_S),
+                is_undoable=True,
+                action=_("Hold back"),
+                seconds=SEND_DELAY_S,
+                text_at=text_at,
+                written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
+                on_action=lambda: self._withdraw(mailing_id, reopen, preview),
+            )
+        )
+
+    def _withdraw(self, mailing_id: int, reopen: Callable[[], object], preview: PrintPreview | None) -> None:
+        """Withdraw the mailing and reopen its draft."""
+        app, context = self._context.opened, self._context
+        if preview is not None and isValid(preview):
+            preview.reject()
+
+        def on_withdrawn(_label: object) -> None:
+            context.notify(_("Nothing has left: all of it is held back here."))
+            reopen()
+
+        act(
+            context,
+            lambda _progress: app.draft_files.withdraw_mailing(mailing_id),
+            on_done=on_withdrawn,
+            owner=self._page,
+        )

@@ -1,1 +1,0 @@
-"""Provide the visual editor of letter templates."""
