@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
-from secretariat.application.models_and_lazy_imports import lazy_service
 from secretariat.core.clock import Clock
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
@@ -25,8 +24,6 @@ from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOT
 if TYPE_CHECKING:
     from secretariat.features.accounting.service import AccountingService
     from secretariat.features.association.service import AssociationService
-    from secretariat.features.charters.service import ChartersService
-    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
     from secretariat.features.committees.service import CommitteesService
     from secretariat.features.dues.service import DuesService
     from secretariat.features.dues.service.letters import DuesLettersService
@@ -55,8 +52,6 @@ if TYPE_CHECKING:
     from secretariat.features.members.service import MembersService
     from secretariat.features.members.service.membership_cards import CardsService, PrintedCards
     from secretariat.features.merge.service import MergeService
-    from secretariat.features.press.service import PressService
-    from secretariat.features.press.service.release_documents import PressDocumentsService
     from secretariat.features.privacy.rows import ErasureResult
     from secretariat.features.privacy.service import PrivacyService
     from secretariat.features.reports.service import ReportsService
@@ -69,15 +64,6 @@ S = TypeVar("S")
 
 class Application:
     """Give access to the services of an open association. Each service call is one action."""
-
-    charters: ChartersService = lazy_service("features.charters.service:ChartersService")
-    charter_documents: CharterDocumentsService = lazy_service(
-        "features.charters.service.letters_and_exports:CharterDocumentsService"
-    )
-    press: PressService = lazy_service("features.press.service:PressService")
-    press_documents: PressDocumentsService = lazy_service(
-        "features.press.service.release_documents:PressDocumentsService",
-    )
 
     def __init__(self, store: Store) -> None:
         self.store = store

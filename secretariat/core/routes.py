@@ -408,17 +408,6 @@ class NewsletterRoute(MailRoute):
     """Open the weekly newsletter."""
 
 
-@dataclass(frozen=True)
-class PressRoute(MailRoute):
-    """Open « Presse et partenaires » at its releases, contacts or coverage."""
-
-    part: str = ""
-
-
-class NewPressReleaseRoute(PressRoute):
-    """Start a press release prefilled with today's figures."""
-
-
 class TemplatesRoute(MailRoute):
     """List the letter templates."""
 
@@ -588,37 +577,6 @@ class YearReportRoute(Route):
 
 class YearPortraitRoute(YearReportRoute):
     """Show the annual report's one-page summary for the press and the region."""
-
-
-@dataclass(frozen=True)
-class ChartersRoute(Route):
-    """Show a charter (by default the last one displayed) and its signatories, optionally at one party."""
-
-    pledge_id: int | None = None
-    party_id: int | None = None
-
-
-class NewCharterSignatureRoute(ChartersRoute):
-    """Show a charter with the cursor in the field for recording a signature."""
-
-
-@dataclass(frozen=True)
-class RequestSignaturesRoute(ComposerRoute):
-    """Compose a request to sign a charter, by default to everyone still to be asked."""
-
-    pledge_id: int
-    line_ids: tuple[int, ...] = ()
-
-
-class SendSignatureCertificatesRoute(RequestSignaturesRoute):
-    """Compose the certificates for a charter's signatories."""
-
-
-@dataclass(frozen=True)
-class SendPressReleaseRoute(ComposerRoute):
-    """Compose the mailing of a press release to journalists and partners."""
-
-    release_id: int
 
 
 class ProjectsRoute(Route):

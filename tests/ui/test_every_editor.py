@@ -20,7 +20,7 @@ from pytestqt.qtbot import QtBot
 import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
-import secretariat.features.charters.ui.charter_and_signature_forms
+import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
 import secretariat.features.committees.ui.shared.mandates_page
@@ -62,7 +62,7 @@ import secretariat.features.members.ui.category_and_college_settings
 import secretariat.features.members.ui.custom_field_settings
 import secretariat.features.newsletter.ui.blocks
 import secretariat.features.newsletter.ui.page
-import secretariat.features.press.ui.page
+import secretariat.features.press.ui
 import secretariat.features.privacy.ui.data_requests
 import secretariat.features.privacy.ui.retention_and_erasure
 import secretariat.features.projects.ui.workflow_step_forms
@@ -411,7 +411,7 @@ def edit_press_contact(window: MainWindow) -> int:
 
 EDITORS = (
     Edited(
-        form_source=secretariat.features.charters.ui.charter_and_signature_forms,
+        form_source=secretariat.features.charters.ui.forms,
         tab="pledges",
         kind=CharterSignature,
         typed="signer",
@@ -419,7 +419,7 @@ EDITORS = (
         opener=edit_signature,
     ),
     Edited(
-        form_source=secretariat.features.press.ui.page,
+        form_source=secretariat.features.press.ui,
         tab="mail",
         kind=PressContact,
         typed="subjects",

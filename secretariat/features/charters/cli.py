@@ -20,9 +20,9 @@ from secretariat.features.members.rules import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.features.charters.letters import CharterDocumentsService
     from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
     from secretariat.features.charters.service import ChartersService
-    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 
 
 def add_commands(commands: Any) -> None:
@@ -377,6 +377,6 @@ def _get_charters(app: Application) -> ChartersService:
 
 
 def _get_documents(app: Application) -> CharterDocumentsService:
-    from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
+    from secretariat.features.charters.letters import CharterDocumentsService
 
     return app.service(CharterDocumentsService)

@@ -1,17 +1,17 @@
-"""Build the documents of a charter: signing forms, public list, requests and certificates."""
+"""Build the signing forms, certificates, poster and letters of a charter."""
 
 from __future__ import annotations
 
 import io
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.features.charters.form_and_poster_pdf import CharterSigningForm, SignatoryPoster, write_signing_forms
+from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
 from secretariat.features.charters.rules import CharterKind
 from secretariat.features.charters.text import (
@@ -23,6 +23,153 @@ from secretariat.features.charters.text import (
 )
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
+from secretariat.pdf.accessibility_tags import PARAGRAPH, TITLE
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph, sum_strip_heights
+from secretariat.pdf.canvas import PdfCanvas
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.multipage_document import paginate_document, write_block_pages
+from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH
+from secretariat.pdf.writer import NothingToPrintError, PdfWriter, create_pdf
+
+_TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
+# (columns, font size), largest first
+_POSTER_LAYOUTS = ((2, 14.0), (2, 12.0), (3, 10.0), (3, 9.0), (3, 8.0), (3, 7.0))
+_DENSE = 8.0
+_GUTTER, _FIRST_PAGE_HEIGHT, _NEXT_PAGE_HEIGHT = 6.0, 236.0, 248.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CharterSigningForm:
+    """Hold a form for one signatory, named in ``undertaking``.
+
+    ``blanks`` are filled in and ``choices`` ticked by hand.
+    """
+
+    title: str
+    subtitle: str
+    text: str
+    undertaking: str
+    blanks: tuple[str, ...]
+    choices: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SignatoryPoster:
+    """Hold a poster of signatories as (name, date, signer) entries; ``note`` ends the list."""
+
+    title: str
+    subtitle: str
+    count: str
+    names: Sequence[tuple[str, str, str]]
+    note: str = ""
+
+
+def write_signing_forms(target: Target, head: Letterhead, forms: Sequence[CharterSigningForm]) -> None:
+    """Write charter signing forms as a PDF, shrinking the text to fit each on one page if possible.
+
+    Raises ``NothingToPrintError`` or ``PdfWriteError``.
+    """
+    if not forms:
+        raise NothingToPrintError
+    with create_pdf(target, title=forms[0].title, author=head.name) as pdf:
+        for form in forms:
+            for size in _TEXT_SIZES:
+                blocks = (
+                    _build_heading(form.title, form.subtitle, head.accent),
+                    _build_text(form.text, size),
+                    _build_signing_area(form),
+                )
+                if len(paginate_document(pdf, blocks)) == 1:
+                    break
+            write_block_pages(pdf, head, form.title, blocks)
+            pdf.end_section()
+
+
+def write_signatory_poster(target: Target, head: Letterhead, poster: SignatoryPoster) -> int:
+    """Write the signatories in two or three columns, as large as the fewest pages allow; return the page count."""
+    with create_pdf(target, title=poster.title, author=head.name) as pdf:
+        tries = (_lay_out_poster(poster, head, columns, size) for columns, size in _POSTER_LAYOUTS)
+        return write_block_pages(pdf, head, poster.title, min(tries, key=partial(_count_pages, pdf)))
+
+
+def _count_pages(pdf: PdfWriter, blocks: Sequence[Block]) -> int:
+    return len(paginate_document(pdf, blocks))
+
+
+def _build_heading(title: str, subtitle: str, accent: str) -> Block:
+    return Block(
+        (
+            *paragraph(add_non_breaking_spaces(title), size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
+            *paragraph(subtitle, size=10.5, pitch=6.0, fill=INK_SOFT),
+            Strip(5.0, boxes=(PlacedBox(MARGIN, 3.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),)),
+        )
+    )
+
+
+def _build_text(text: str, size: float) -> Block:
+    lines = filter(str.strip, add_non_breaking_spaces(text).splitlines())
+    return Block(
+        tuple(strip for line in lines for strip in (gap(size * 0.25), *paragraph(line, size=size, pitch=size / 2)))
+    )
+
+
+def _build_signing_area(form: CharterSigningForm) -> Block:
+    strips = [Strip(9.0, boxes=(PlacedBox(MARGIN, 6.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),))]
+    strips += paragraph(form.undertaking, size=10.5, pitch=5.4, face=Face.SEMIBOLD)
+    for choice in form.choices:
+        lines = paragraph(choice, x=MARGIN + 6.5, wide=TEXT_WIDTH - 6.5, size=9.7)
+        strips += [Strip(2.0), lines[0]._replace(boxes=(PlacedBox(MARGIN, 0.6, 3.6, 3.6, stroke=INK),)), *lines[1:]]
+    for label in form.blanks:
+        left = MARGIN + measure_text(label, Face.REGULAR, 9.7) / MM + 3.0
+        label_text = PlacedText(MARGIN, 7.0, ((Face.REGULAR, label),), 9.7, INK_SOFT, PARAGRAPH)
+        strips.append(Strip(9.0, (label_text,), boxes=(PlacedBox(left, 8.0, RIGHT - left, 0.2, fill=BORDER),)))
+    caption = PlacedText(MARGIN + 3.0, 9.0, ((Face.REGULAR, _("Signature")),), 9.0, INK_SOFT, PARAGRAPH)
+    strips.append(Strip(32.0, (caption,), boxes=(PlacedBox(MARGIN, 4.0, 90.0, 28.0, stroke=BORDER),)))
+    return Block((*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]))
+
+
+def _lay_out_poster(poster: SignatoryPoster, head: Letterhead, columns: int, size: float) -> tuple[Block, ...]:
+    heading = _build_heading(poster.title, poster.subtitle, head.accent)
+    count = Block((*paragraph(poster.count, size=15.0, pitch=8.0, face=Face.BOLD), Strip(3.0)))
+    note = Block((gap(3.0), *paragraph(poster.note, size=9.0, pitch=4.5, fill=INK_SOFT)) if poster.note else ())
+    wide = (TEXT_WIDTH - _GUTTER * (columns - 1)) / columns
+    heights = [sum_strip_heights(_lay_out_entry(entry, MARGIN, wide, size)) for entry in poster.names]
+    available, pages, start = _FIRST_PAGE_HEIGHT - sum_strip_heights((*heading.strips, *count.strips)), [], 0
+    while start < len(heights):
+        # The last page has columns of about the same height.
+        even = sum(heights[start:]) / columns + max(heights[start:])
+        placed: list[tuple[float, Strip]] = []
+        for rank in range(columns):
+            top, x = 0.0, MARGIN + rank * (wide + _GUTTER)
+            while start < len(heights) and (not top or top + heights[start] <= min(available, even - 0.01)):
+                for strip in _lay_out_entry(poster.names[start], x, wide, size):
+                    placed.append((top, strip))
+                    top += strip.height
+                start += 1
+        high = max(top + strip.height for top, strip in placed)
+        pages.append(Block((Strip(high, draws=partial(_draw, placed)),)))
+        available = _NEXT_PAGE_HEIGHT
+    return heading, count, *pages, note
+
+
+def _lay_out_entry(entry: tuple[str, str, str], x: float, wide: float, size: float) -> list[Strip]:
+    name, day, signer = entry
+    small, pitch = max(size * 0.68, 6.0), size * 0.42
+    used = measure_text(day, Face.REGULAR, small) / MM
+    lines = paragraph(name, x=x, wide=wide - used - 1.5, size=size, pitch=pitch, face=Face.SEMIBOLD)
+    dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, INK_SOFT, PARAGRAPH)
+    lines[-1] = lines[-1]._replace(texts=(*lines[-1].texts, dated))
+    if signer:
+        lines += paragraph(signer, x=x, wide=wide, size=small, pitch=small * 0.44, fill=INK_SOFT)
+    return [*lines, Strip(size * (0.14 if size > _DENSE else 0.02))]
+
+
+def _draw(placed: Sequence[tuple[float, Strip]], canvas: PdfCanvas, top: float) -> None:
+    for below, strip in placed:
+        strip.draw(canvas, top + below)
+
 
 SIGNING_FORM_KEY = "sheet"
 """Enclosure key of the signing form made out to the recipient."""

@@ -7,15 +7,15 @@ from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_, _
-from secretariat.core.routes import (
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ComposerRoute
+from secretariat.features.charters import FEATURE
+from secretariat.features.charters.routes import (
     ChartersRoute,
-    ComposerRoute,
     NewCharterSignatureRoute,
     RequestSignaturesRoute,
     SendSignatureCertificatesRoute,
 )
-from secretariat.features.charters import FEATURE
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
@@ -59,7 +59,7 @@ def _import_models() -> list[ModuleType]:
 
 @REPORT_FIGURES.implement(FEATURE, order=20)
 def _describe_report_figures() -> ReportContribution:
-    from secretariat.features.charters.report_figures import REPORT_CONTRIBUTION
+    from secretariat.features.charters.summaries import REPORT_CONTRIBUTION
 
     return REPORT_CONTRIBUTION
 
@@ -79,21 +79,14 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 
 def _load_signature_dates(app: Application) -> list[MemberDateField]:
-    """Offer the latest signature of any charter, manifestos aside, then the signature of each text."""
-    from secretariat.features.charters.rules import CharterKind
     from secretariat.features.charters.service import ChartersService
+    from secretariat.features.charters.summaries import build_date_fields
 
-    latest: dict[int, date] = {}
-    fields = [MemberDateField("charter", _("Charter signed on"), latest)]
-    for charter, dates in app.service(ChartersService).signature_dates():
-        fields.append(MemberDateField(f"charter.{charter.id}", _("Signature of “{title}”", title=charter.title), dates))
-        if charter.kind is CharterKind.CHARTER:
-            latest |= {party_id: max(day, latest.get(party_id, day)) for party_id, day in dates.items()}
-    return fields
+    return build_date_fields(app.service(ChartersService).signature_dates())
 
 
 def _load_record_entries(app: Application, party_id: int) -> list[tuple[ListEntry, Route]]:
-    from secretariat.features.charters.ui.signatory_panels import load_record_entries
+    from secretariat.features.charters.ui.signatories import load_record_entries
 
     return load_record_entries(app, party_id)
 
@@ -133,8 +126,8 @@ PAGES.add(
 
 @TODO_ITEMS.implement(FEATURE, order=71)
 def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.charters.dashboard import iter_lobbying_todos
     from secretariat.features.charters.service import ChartersService
+    from secretariat.features.charters.summaries import iter_lobbying_todos
 
     return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())
 
@@ -148,12 +141,15 @@ def _list_mailing_kinds() -> Sequence[MailingKind]:
 
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
-    match route:
-        case SendSignatureCertificatesRoute(charter_id, only):
-            return app.charter_documents.build_certificates(charter_id, only)
-        case RequestSignaturesRoute(charter_id, only):
-            return app.charter_documents.build_requests(charter_id, only)
-    return None
+    if not isinstance(route, RequestSignaturesRoute):
+        return None
+    from secretariat.features.charters.letters import CharterDocumentsService
+
+    documents = app.service(CharterDocumentsService)
+    build = (
+        documents.build_certificates if isinstance(route, SendSignatureCertificatesRoute) else documents.build_requests
+    )
+    return build(route.pledge_id, route.line_ids)
 
 
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))
@@ -163,7 +159,7 @@ MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Pledges"),
+            title=N_("Charters"),
             keywords=N_("charter manifesto signatories versions wall certificate"),
             icon="sign",
             route=ChartersRoute(),
@@ -179,6 +175,6 @@ def _list_palette_commands() -> list[PaletteCommand]:
 
 @SEARCH_SOURCES.implement(FEATURE, order=75)
 def _iter_charter_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.charters.search import iter_charter_entries
+    from secretariat.features.charters.summaries import iter_charter_entries
 
     return iter_charter_entries(session, now, today)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING
 
-from secretariat.core.routes import ChartersRoute, Route
+from secretariat.core.routes import Route
 from secretariat.features.charters import FEATURE
 from secretariat.features.charters.documents import CharterLetters
 from secretariat.features.charters.queries import (
@@ -14,6 +14,8 @@ from secretariat.features.charters.queries import (
     has_signature_lapsed,
     is_edition_outdated,
 )
+from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import CERTIFICATE, REQUEST
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
@@ -26,9 +28,11 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
-    documents = app.charter_documents
+    from secretariat.features.charters.letters import CharterDocumentsService
+
+    documents = app.service(CharterDocumentsService)
     build_letters = documents.build_requests if template is REQUEST else documents.build_certificates
-    yield from (build_letters(charter.id) for charter in app.charters.charters()[:MAX_SAMPLE_RECORDS])
+    yield from (build_letters(charter.id) for charter in app.service(ChartersService).charters()[:MAX_SAMPLE_RECORDS])
 
 
 def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:

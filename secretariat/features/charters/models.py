@@ -83,8 +83,8 @@ class LobbyingApproach(Record):
 
 
 PERSONAL_DATA_SPECS = (
-    PersonalDataSpec(CharterEdition, N_("Pledges"), file=CharterEdition.digest),
-    *ownerless_tables(N_("Pledges"), Charter, LobbyingApproach),
+    PersonalDataSpec(CharterEdition, N_("Charters"), file=CharterEdition.digest),
+    *ownerless_tables(N_("Charters"), Charter, LobbyingApproach),
     PersonalDataSpec(
         CharterSignature,
         N_("Texts signed"),

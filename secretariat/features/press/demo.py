@@ -11,11 +11,15 @@ from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
-from secretariat.features.press.rows import ReleaseDefaults
-from secretariat.features.press.rules import ContactKind
+from secretariat.features.press.letters import PressDocumentsService
+from secretariat.features.press.records import (
+    ContactKind,
+    ReleaseDefaults,
+    SavePressContact,
+    SavePressCoverage,
+    SavePressRelease,
+)
 from secretariat.features.press.service import PressService
-from secretariat.features.press.service.release_documents import PressDocumentsService
 
 _RELEASE_AGE = 45  # days ago
 _PEOPLE = (

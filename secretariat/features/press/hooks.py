@@ -7,10 +7,11 @@ from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute, NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
+from secretariat.core.routes import ComposerRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.press import FEATURE
+from secretariat.features.press.routes import NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -40,7 +41,7 @@ def _import_models() -> list[ModuleType]:
 
 @REPORT_FIGURES.implement(FEATURE)
 def _describe_report_figures() -> ReportContribution:
-    from secretariat.features.press.report_figures import REPORT_CONTRIBUTION
+    from secretariat.features.press.figures import REPORT_CONTRIBUTION
 
     return REPORT_CONTRIBUTION
 
@@ -75,7 +76,7 @@ def _create_demo_press(demo: DemoContext) -> None:
 
 
 def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.press.ui.page import PressPage
+    from secretariat.features.press.ui import PressPage
 
     return PressPage
 
@@ -94,17 +95,18 @@ def _list_mailing_kinds() -> Sequence[MailingKind]:
 
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
-    match route:
-        case SendPressReleaseRoute(release_id):
-            return app.press_documents.build_letters(release_id)
-    return None
+    if not isinstance(route, SendPressReleaseRoute):
+        return None
+    from secretariat.features.press.letters import PressDocumentsService
+
+    return app.service(PressDocumentsService).build_letters(route.release_id)
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=100)
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Press and partners"),
+            title=N_("Press"),
             keywords=N_("journalists media newspapers radio"),
             icon="people",
             route=PressRoute("contacts"),

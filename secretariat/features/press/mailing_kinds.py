@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from secretariat.core.routes import PressRoute, Route
+from secretariat.core.routes import Route
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rules import StaleReason
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import has_release_changed, is_release_unwanted
+from secretariat.features.press.routes import PressRoute
+from secretariat.features.press.service import PressService
 from secretariat.features.press.text import RELEASE
 
 if TYPE_CHECKING:
@@ -19,7 +21,10 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
-    yield from (app.press_documents.build_letters(release.id) for release in app.press.releases()[:MAX_SAMPLE_RECORDS])
+    from secretariat.features.press.letters import PressDocumentsService
+
+    for release in app.service(PressService).releases()[:MAX_SAMPLE_RECORDS]:
+        yield app.service(PressDocumentsService).build_letters(release.id)
 
 
 def _find_field_route(field: MergeField, _text: Correspondence, _party_id: int) -> Route:

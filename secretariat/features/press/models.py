@@ -15,7 +15,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.press.rules import ContactKind
+from secretariat.features.press.records import ContactKind
 
 
 class PressContact(Record):
@@ -78,7 +78,7 @@ class PressCoverage(Record):
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         PressContact,
-        N_("Press and partners"),
+        N_("Press"),
         (
             pseudonym_column(PressContact.name, N_("Name"), is_identifier=True),
             erased_column(PressContact.medium, N_("Medium")),
@@ -93,5 +93,5 @@ PERSONAL_DATA_SPECS = (
         known_by=(PressContact.name, PressContact.email),
         delete_on_erasure=True,
     ),
-    *ownerless_tables(N_("Press and partners"), PressRelease, PressCoverage),
+    *ownerless_tables(N_("Press"), PressRelease, PressCoverage),
 )

@@ -19,8 +19,7 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
-from secretariat.features.press.rules import article_key, is_stale
+from secretariat.features.press.records import CoverageRow, PressContactRow, ReleaseRow, article_key, is_stale
 from secretariat.hookspecs.people import ExternalPerson
 
 

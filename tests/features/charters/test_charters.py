@@ -15,10 +15,10 @@ from sqlalchemy import delete
 from secretariat.application import Application
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures, WithdrawSignature
+from secretariat.features.charters.letters import CharterDocumentsService
 from secretariat.features.charters.rows import SignatoryLine
 from secretariat.features.charters.rules import CharterKind, SignatureStatus
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.charters.text import format_signature_rate
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddMember, NewMemberData

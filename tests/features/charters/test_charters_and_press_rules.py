@@ -15,7 +15,7 @@ from secretariat.features.charters.rules import (
     find_most_active_lobbyist,
     organisation_name_key,
 )
-from secretariat.features.press.rules import article_key, clean_link, is_stale
+from secretariat.features.press.records import article_key, clean_link, is_stale
 from secretariat.features.press.text import format_embargo, format_time_in_zone
 
 DAY = date(2027, 6, 1)

@@ -14,8 +14,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
 from secretariat.db.change_feed import Changes
 from secretariat.features.charters.commands import WithdrawSignature
+from secretariat.features.charters.letters import CharterDocumentsService
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.mail.correspondence import Correspondence
@@ -28,7 +28,7 @@ from secretariat.features.members.commands import ChangeState, EditMember, SetHe
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.press.service.release_documents import PressDocumentsService
+from secretariat.features.press.letters import PressDocumentsService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
 from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter

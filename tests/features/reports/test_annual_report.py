@@ -31,7 +31,7 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules import Purpose, State
-from secretariat.features.press.release_figures import load_press_release_figures
+from secretariat.features.press.figures import load_press_release_figures
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.models import ReportVersion

@@ -31,11 +31,7 @@ from secretariat.core.routes import (
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
 from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.charters.ui.charter_and_signature_forms import (
-    build_approach_form,
-    build_signature_form,
-    open_charter_dialog,
-)
+from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
@@ -96,7 +92,7 @@ from secretariat.features.members.ui.shared.consent_history_and_dialog import op
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
-from secretariat.features.press.ui.page import PressContactList, PressCoverageList, PressReleaseList
+from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog

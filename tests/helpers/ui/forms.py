@@ -7,11 +7,13 @@ from typing import Any
 
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
-from secretariat.core.routes import ChartersRoute, PressRoute, Route
+from secretariat.core.routes import Route
+from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.features.press.ui.page import PressPage
+from secretariat.features.press.routes import PressRoute
+from secretariat.features.press.ui import PressPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle

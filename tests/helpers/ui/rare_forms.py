@@ -11,10 +11,7 @@ from typing import Any
 
 from secretariat.core.routes import AccountingRoute, DuesRoute, PaymentRoute
 from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_account_numbers_dialog
-from secretariat.features.charters.ui.charter_and_signature_forms import (
-    build_bulk_signature_form,
-    build_withdrawal_form,
-)
+from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import IssueInvoices, RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation

@@ -11,7 +11,6 @@ from secretariat.core.routes import (
     AccountingRoute,
     AllTasksRoute,
     BankLinesRoute,
-    ChartersRoute,
     CommitteeRoute,
     CommitteesRoute,
     DataRequestsRoute,
@@ -32,18 +31,19 @@ from secretariat.core.routes import (
     NewsletterRoute,
     PaymentsRoute,
     PersonalDataRoute,
-    PressRoute,
     ProjectsRoute,
     SendConvocationRoute,
     StatutesRoute,
     YearReportRoute,
 )
 from secretariat.features.bank.service import BankService
+from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.press.routes import PressRoute
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import import_bank_lines

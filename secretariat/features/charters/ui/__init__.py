@@ -1,1 +1,1 @@
-"""Show charters, manifestos and their signatories (« Engagements »)."""
+"""Show charters, manifestos and their signatories (« Chartes »)."""

@@ -35,7 +35,7 @@ class MergeFieldOrigin(TextChoices):
     MEETING = "meeting", N_("Taken from the meeting")
     EVENT = "event", N_("Taken from the event")
     DUES = "dues", N_("Taken from the dues")
-    PLEDGE = "pledge", N_("Taken from the pledges")
+    PLEDGE = "pledge", N_("Taken from the charters")
     PRESS = "press", N_("Taken from the press release")
 
 

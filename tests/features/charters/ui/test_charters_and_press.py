@@ -9,12 +9,14 @@ import pytest
 from PySide6.QtWidgets import QMenu
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import ChartersRoute, MemberRoute, NewPressReleaseRoute, PreviousPageRoute
+from secretariat.core.routes import MemberRoute, PreviousPageRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach
+from secretariat.features.charters.letters import CharterDocumentsService
+from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.charters.service.letters_and_exports import CharterDocumentsService
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.press.routes import NewPressReleaseRoute
 from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value

@@ -8,12 +8,8 @@ from datetime import timedelta
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.core.routes import (
-    ChartersRoute,
-    LabelRulesRoute,
-    LiveMeetingRoute,
-    ProjectRoute,
-)
+from secretariat.core.routes import LabelRulesRoute, LiveMeetingRoute, ProjectRoute
+from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage

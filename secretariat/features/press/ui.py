@@ -15,13 +15,21 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_phone, format_short_date
-from secretariat.core.routes import NewPressReleaseRoute, PressRoute, Route, SendPressReleaseRoute
+from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name, name_key
-from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
-from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseDefaults, ReleaseRow
-from secretariat.features.press.rules import ContactKind
+from secretariat.features.press.letters import PressDocumentsService
+from secretariat.features.press.records import (
+    ContactKind,
+    CoverageRow,
+    PressContactRow,
+    ReleaseDefaults,
+    ReleaseRow,
+    SavePressContact,
+    SavePressCoverage,
+    SavePressRelease,
+)
+from secretariat.features.press.routes import NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
 from secretariat.features.press.service import PressService
-from secretariat.features.press.service.release_documents import PressDocumentsService
 from secretariat.features.press.text import format_coverage_counts, format_embargo, format_quote_warning
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import PillSpec

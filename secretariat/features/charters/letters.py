@@ -22,8 +22,9 @@ from secretariat.features.charters.documents import (
     CharterLetters,
     build_signatory_poster,
     build_signing_form,
+    write_signatory_poster,
+    write_signing_forms,
 )
-from secretariat.features.charters.form_and_poster_pdf import write_signatory_poster, write_signing_forms
 from secretariat.features.charters.models import CharterEdition
 from secretariat.features.charters.rows import CharterDetail, SignatoryLine
 from secretariat.features.charters.rules import SignatureStatus

@@ -1,17 +1,23 @@
-"""Supply annual report figures to press releases."""
+"""Quote the annual report’s figures in press releases, and count press mentions in that report."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import N_
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.press.rows import PressFigures
+from secretariat.features.press.queries import load_coverage
+from secretariat.features.press.records import PressFigures
+from secretariat.features.press.routes import PressRoute
+from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_year_span
+from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
+from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines
 
 _YEARS_BACK = 3  # an older report no longer describes the association
@@ -38,3 +44,28 @@ def _build_figures(figures: Mapping[str, int], on: date, span: AccountingPeriod)
     return PressFigures(
         on=on, year=year, **{key: figures.get(key, 0) for key in ("members", "jobs", "areas", "events")}
     )
+
+
+def count_press(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the number of press mentions in a period."""
+    rows = load_coverage(context.session, *span)
+    yield build_count_figure(
+        "press",
+        (
+            FigureSourceLine(f"{article.medium} · {article.title}", "press", article.id, article.published_on)
+            for article in rows
+        ),
+    )
+
+
+REPORT_CONTRIBUTION = ReportContribution(
+    indicators={
+        "press": Indicator(
+            ReportCard.NETWORK,
+            N_("Articles and broadcasts"),
+            N_("The different articles and broadcasts that spoke of the association in the period."),
+        ),
+    },
+    sources=(count_press,),
+    links={"press": (N_("See the coverage"), lambda _id: PressRoute("coverage"))},
+)

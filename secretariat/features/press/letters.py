@@ -15,11 +15,15 @@ from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Enclosure, build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.press import queries
-from secretariat.features.press.documents import RELEASE_PDF_KEY, PressReleaseLetters, build_release_document
+from secretariat.features.press.documents import (
+    RELEASE_PDF_KEY,
+    PressReleaseLetters,
+    build_release_document,
+    write_release,
+)
+from secretariat.features.press.figures import load_press_release_figures
 from secretariat.features.press.models import PressRelease
-from secretariat.features.press.release_figures import load_press_release_figures
-from secretariat.features.press.release_pdf import write_release
-from secretariat.features.press.rows import PressContactRow, ReleaseDefaults, ReleaseRow
+from secretariat.features.press.records import PressContactRow, ReleaseDefaults, ReleaseRow
 from secretariat.features.press.text import RELEASE, format_press_figures, format_quote_warning
 from secretariat.pdf.atomic_file_output import Target
 

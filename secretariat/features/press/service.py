@@ -15,10 +15,15 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.queries import load_association_detail, load_time_zone
 from secretariat.features.mail.models import Mailing
 from secretariat.features.press import queries
-from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.rows import PressContactRow, ReleaseRow
-from secretariat.features.press.rules import article_key
+from secretariat.features.press.records import (
+    PressContactRow,
+    ReleaseRow,
+    SavePressContact,
+    SavePressCoverage,
+    SavePressRelease,
+    article_key,
+)
 
 _FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
 

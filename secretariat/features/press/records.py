@@ -1,0 +1,242 @@
+"""Define the pure rules, read-only rows and validated commands of the press (network.md 7)."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, fields
+from datetime import date, datetime, time
+from urllib.parse import parse_qsl, urlencode, urlsplit
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import name_key
+
+CONTACT_RETENTION_YEARS = 3
+"""Years that a contact is kept after the last exchange (NET-71)."""
+LONGEST_RELEASE, LONGEST_NOTE = 10_000, 300
+_TRACKING = re.compile(r"(utm_|at_|mtm_|pk_|mc_).*|fbclid|gclid|xtor|igshid", re.IGNORECASE)
+_HOST = re.compile(r"[\w-]+(\.[\w-]+)+")
+
+
+class ContactKind(TextChoices):
+    """Role in which a contact receives press releases."""
+
+    JOURNALIST = "journalist", N_("Journalist")
+    PARTNER = "partner", N_("Partner")
+
+
+def clean_link(typed: str) -> str:
+    """Strip tracking parameters and the fragment from a URL. Raises ``UserError`` if invalid."""
+    text = typed.strip()
+    try:
+        parts = urlsplit(text if "://" in text else f"https://{text}")
+    except ValueError:
+        parts = urlsplit("")
+    is_plain = "@" not in parts.netloc and len(text.split()) == 1
+    if not (is_plain and parts.scheme in ("http", "https") and _HOST.fullmatch(parts.hostname or "")):
+        raise UserError(N_("This is no web address: copy it from the bar at the top of the browser."))
+    parameters = (
+        parameter
+        for parameter in parts.query.split("&")
+        if parameter and not _TRACKING.fullmatch(parameter.partition("=")[0])
+    )
+    return parts._replace(query="&".join(parameters), fragment="").geturl()
+
+
+def article_key(link: str, medium: str, title: str, published_on: date) -> str:
+    """Return an article's deduplication key: its link, else medium, title and date (TV-NET-12)."""
+    if not link:
+        return f"{name_key(medium)} {name_key(title)} {published_on}"
+    parts = urlsplit(link)
+    host = (parts.hostname or "").removeprefix("www.")
+    return f"{host}{parts.path.rstrip('/')}?{urlencode(sorted(parse_qsl(parts.query, keep_blank_values=True)))}"
+
+
+def is_stale(last_on: date, today: date) -> bool:
+    """Return whether the last exchange with a press contact is older than the retention period."""
+    return (last_on.year + CONTACT_RETENTION_YEARS, last_on.month, last_on.day) < (today.year, today.month, today.day)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PressContactRow:
+    """Hold a press contact; ``is_stale`` if ``last_on`` (exchange or article) is over 3 years ago."""
+
+    id: int
+    version: int
+    kind: ContactKind
+    name: str
+    medium: str
+    area: str
+    rhythm: str
+    subjects: str
+    email: str
+    phone: str
+    accepts_embargo: bool
+    heard_on: date
+    refused_on: date | None
+    last_on: date
+    is_stale: bool
+
+    @property
+    def display_name(self) -> str:
+        """Return the person's name, or the medium for a newsroom."""
+        return self.name or self.medium
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReleaseRow:
+    """Hold a press release; ``embargo_at`` is in the association's time zone.
+
+    ``sent`` counts the recipients reached, first on ``sent_on``; ``waiting`` counts those still queued.
+    """
+
+    id: int
+    version: int
+    title: str
+    dated_on: date
+    embargo_at: datetime | None
+    lead: str
+    text: str
+    quote: str
+    quoted: str
+    is_quote_approved: bool
+    about: str
+    contact: str
+    is_embargoed: bool = False
+    sent: int = 0
+    waiting: int = 0
+    sent_on: date | None = None
+    coverage: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CoverageRow:
+    """Hold an article or broadcast; ``release`` is the title of the related press release."""
+
+    id: int
+    version: int
+    release_id: int | None
+    release: str
+    medium: str
+    published_on: date
+    title: str
+    link: str
+    author: str
+    note: str
+    dispatch: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PressFigures:
+    """Hold the key figures on a date; ``events`` counts those held so far in the named ``year``."""
+
+    on: date
+    year: str
+    members: int
+    jobs: int = 0
+    areas: int = 0
+    events: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReleaseDefaults:
+    """Hold the initial texts of a new release: key figures, « about » paragraph and press contact."""
+
+    figures: str
+    about: str
+    contact: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavePressContact:
+    """Add a press contact or update contact ``id``; ``refuses`` opts out of all releases."""
+
+    id: int | None = None
+    version: int | None = None
+    kind: ContactKind = ContactKind.JOURNALIST
+    name: str = ""
+    medium: str
+    area: str = ""
+    rhythm: str = ""
+    subjects: str = ""
+    email: str = ""
+    phone: str = ""
+    accepts_embargo: bool = False
+    refuses: bool = False
+    heard_on: date | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("kind", ContactKind)
+        check.require("medium", N_("Type the name of the medium or of the partner."))
+        check.parse("email", check_email)
+        check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavePressRelease:
+    """Add a press release or update release ``id``. The embargo is in the association's time zone."""
+
+    id: int | None = None
+    version: int | None = None
+    title: str
+    dated_on: date
+    embargo_on: date | None = None
+    embargo_time: time | None = None
+    lead: str
+    text: str = ""
+    quote: str = ""
+    quoted: str = ""
+    is_quote_approved: bool = False
+    about: str = ""
+    contact: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.require("title", N_("Type a title that tells the news."))
+        check.require("dated_on")
+        check.require("lead", N_("Say in a few lines who, what, where, when and why."))
+        if (self.embargo_on is None) != (self.embargo_time is None):
+            missing = "embargo_on" if self.embargo_on is None else "embargo_time"
+            check.add_error(missing, N_("An embargo has a day and an hour: type both, or none."))
+        if self.quote.strip():
+            check.require("quoted", N_("Type who said it, and as what."))
+        for field in fields(self):
+            if len(str(getattr(self, field.name))) > (
+                max_length := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
+            ):
+                check.add_error(field.name, N_("This is longer than {most} letters: shorten it."), most=max_length)
+        check.check_years()
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavePressCoverage:
+    """Add a press mention or update mention ``id``; ``note`` is the user's own sentence (NET-75)."""
+
+    id: int | None = None
+    version: int | None = None
+    release_id: int | None = None
+    medium: str
+    published_on: date
+    title: str
+    link: str = ""
+    author: str = ""
+    note: str = ""
+    dispatch: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("title", N_("Type the title of the article or of the broadcast."))
+        check.require("medium", N_("Type the name of the medium or of the partner."))
+        check.require("published_on")
+        check.parse("link", clean_link)
+        if len(self.note) > LONGEST_NOTE:
+            check.add_error("note", N_("Keep one sentence of your own: copying an article needs a licence."))
+        check.check_years()
+        check.finish()

@@ -1,1 +1,0 @@
-"""Show press releases, contacts and coverage (« Presse et partenaires »)."""
