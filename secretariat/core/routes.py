@@ -198,17 +198,6 @@ class PaymentRoute(PaymentsRoute):
     """List all payments with one selected, without offering to cancel it."""
 
 
-@dataclass(frozen=True)
-class GrantsRoute(DuesRoute):
-    """Open the grants page (« Financements »), optionally at one grant."""
-
-    subsidy_id: int | None = None
-
-
-class NewGrantRoute(GrantsRoute):
-    """Open the form for a new grant application."""
-
-
 class AccountingRoute(DuesRoute):
     """Open the page that exports and locks the accounts."""
 
@@ -530,17 +519,6 @@ class SendReceiptsRoute(ComposerRoute):
     @property
     def record_ids(self) -> tuple[int, ...]:
         return self.payment_ids
-
-
-@dataclass(frozen=True)
-class SendInvoicesRoute(ComposerRoute):
-    """Compose the mailing of issued invoices or credit notes."""
-
-    invoice_ids: tuple[int, ...]
-
-    @property
-    def record_ids(self) -> tuple[int, ...]:
-        return self.invoice_ids
 
 
 @dataclass(frozen=True)

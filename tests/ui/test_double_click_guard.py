@@ -16,6 +16,7 @@ from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.campaign_view import CampaignView
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
 from secretariat.ui.shell.main_window import MainWindow
@@ -311,11 +312,11 @@ def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoic
         action for action in campaign.card.build_more_menu().actions() if f"les {len(late)} factures" in action.text()
     ).trigger()
     hands.press("Ctrl+Return")
-    assert not opened.context.opened.dues.invoices().rows, "the tax is never guessed"
+    assert not opened.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"
     hands.press("Down", "Ctrl+Return")
     assert len(opened.current_page().recipients.all) == len(late) > 1  # type: ignore[union-attr]
     hands.press("Esc", "Esc")  # the notice, then the desk
-    invoice = opened.context.opened.dues.invoices().rows[-1]
+    invoice = opened.context.opened.service(InvoicesService).invoices().rows[-1]
     hands.type(invoice.number, campaign.list.search)
     hands.wait(300)
     assert [row.id for row in campaign.list.model.shown_rows()] == [invoice.due_id]

@@ -88,8 +88,6 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.dues.commands import (
     CallDues,
     CallMissingDues,
-    CreditInvoice,
-    IssueInvoices,
     RecordDebtorNote,
     RecordPayment,
 )
@@ -113,6 +111,7 @@ from secretariat.features.events.commands.tickets_and_participant_import import 
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.commands import (

@@ -22,8 +22,6 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
-    CreditInvoice,
-    IssueInvoices,
     RecordHeadcounts,
     RecordPayment,
     SaveScale,
@@ -33,6 +31,8 @@ from secretariat.features.dues.documents import build_payment_instructions
 from secretariat.features.dues.documents.scale_handout import build_scale_handout
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
 from secretariat.pdf.letterhead_document_with_tables import write_table_document
@@ -69,8 +69,10 @@ def _build(file: Path) -> None:
     app.dues.record_payment(cheque)
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
     invoicing = IssueInvoices(due_ids=(due.id,), taxation=Taxation.TGC)
-    app.dues.credit_invoice(CreditInvoice(id=app.dues.issue_invoices(invoicing)[0], reason="Erreur"))
-    app.dues.issue_invoices(invoicing)
+    app.service(InvoicesService).credit_invoice(
+        CreditInvoice(id=app.service(InvoicesService).issue_invoices(invoicing)[0], reason="Erreur")
+    )
+    app.service(InvoicesService).issue_invoices(invoicing)
     day = f"{app.today:%d/%m/%Y}"
     local = f"Journée;Opération;Somme\n{day};VIR {due.name} {due.reference};15 001\n{day};TOF;-1 237\n"
     app.service(BankService).import_file(local.encode("cp1252"), file_name="bci.csv", answers={"days": "dmy"})
@@ -115,7 +117,7 @@ def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
 
 def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
     year, write = app.dues.campaign_detail().campaigns[0].year, app.dues_letters
-    note, invoice = (row.id for row in app.dues.invoices().rows[1:])
+    note, invoice = (row.id for row in app.service(InvoicesService).invoices().rows[1:])
     for letters in (
         write.prepare_calls(year),
         write.prepare_reminders(),
@@ -123,8 +125,8 @@ def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
         write.prepare_corrections(),
         write.prepare_certificates(year),
         write.prepare_receipts([app.dues.payments()[0].id]),
-        write.prepare_invoices([invoice]),
-        write.prepare_invoices([note]),
+        app.service(InvoicesService).prepare_invoices([invoice]),
+        app.service(InvoicesService).prepare_invoices([note]),
     ):
         for reader in letters.addressees[:1]:
             letters.write_pages(file := io.BytesIO(), [reader], ())

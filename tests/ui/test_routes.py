@@ -20,8 +20,10 @@ from secretariat.core.routes import (
     WindowRoute,
 )
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.dues.commands import IssueInvoices
 from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.routes import SendInvoicesRoute
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.rules import Channel
 from secretariat.features.press.service import PressService
 from secretariat.hookspecs import window as hookspecs
@@ -57,9 +59,11 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "release_id": app.service(PressService).releases()[0].id,
         "project_id": 1,
     }
-    if kind is routes.SendInvoicesRoute:
+    if kind is SendInvoicesRoute:
         due = app.dues.campaign_detail().rows[0]
-        ids["invoice_ids"] = app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+        ids["invoice_ids"] = app.service(InvoicesService).issue_invoices(
+            IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE)
+        )
     return kind(**{field.name: ids[field.name] for field in fields(kind) if field.name in ids})
 
 

@@ -165,9 +165,11 @@ def format_closing_issue(gap: ClosingIssue, code: str, *, has_bank: bool = True)
             return title, _("{amount}, still counted as owed", amount=amount)
         case ClosingIssueKind.PLACES:
             title = _("Money for places at events is in no account")
-            if not has_bank:
-                return title, _("{amount}, listed separately for the accountant", amount=amount)
-            return title, _("{amount}: it counts once its bank line is classed under events", amount=amount)
+            return title, (
+                _("{amount}: it counts once its bank line is classed under events", amount=amount)
+                if has_bank
+                else _("{amount}, listed separately for the accountant", amount=amount)
+            )
 
 
 def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:

@@ -1,4 +1,4 @@
-"""Manage membership dues: scales, campaigns, invoices and payments."""
+"""Manage membership dues: scales, campaigns and payments."""
 
 from secretariat.core.registry import Feature
 

@@ -24,7 +24,6 @@ from secretariat.core.routes import (
     SendDuesCertificatesRoute,
     SendDuesCorrectionsRoute,
     SendFormalNoticeRoute,
-    SendInvoicesRoute,
     SendReceiptsRoute,
     SendRemindersRoute,
 )
@@ -90,7 +89,7 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
     from secretariat.features.dues.service.deposit_slips_and_batches import DEPOSIT_SLIP_COUNTER, cancel_deposit_slip
-    from secretariat.features.dues.service.invoices import INVOICES_COUNTER, undo_invoices
+    from secretariat.features.dues.service.invoiced_dues import INVOICES_COUNTER, undo_invoices
     from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, undo_payments
 
     return {PAYMENTS_COUNTER: undo_payments, DEPOSIT_SLIP_COUNTER: cancel_deposit_slip, INVOICES_COUNTER: undo_invoices}
@@ -98,7 +97,7 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.dues.service.invoices import check_invoices_preserved
+    from secretariat.features.dues.service.invoiced_dues import check_invoices_preserved
 
     check_invoices_preserved(unit, changes)
 
@@ -236,8 +235,6 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
             return app.dues_letters.prepare_reminders(party_ids)
         case SendReceiptsRoute(payment_ids):
             return app.dues_letters.prepare_receipts(payment_ids)
-        case SendInvoicesRoute(invoice_ids):
-            return app.dues_letters.prepare_invoices(invoice_ids)
         case SendDuesCertificatesRoute(year, party_ids):
             return app.dues_letters.prepare_certificates(year, party_ids)
     return None

@@ -19,8 +19,6 @@ from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
     DUES_CORRECTION,
-    DUES_CREDIT_NOTE,
-    DUES_INVOICE,
     DUES_REMINDER,
     FORMAL_NOTICE,
     HEADCOUNT_REQUEST,
@@ -49,19 +47,14 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield letters.prepare_corrections() if template is DUES_CORRECTION else letters.prepare_headcount_requests()
 
 
-def _iter_invoice_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
-    latest = {bool(row.cancels): row.id for row in app.dues.invoices().rows}
-    yield from (app.dues_letters.prepare_invoices([invoice_id]) for invoice_id in latest.values())
-
-
-def _find_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
+def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
+    """Return the member's dues as the place to edit a merge field that comes from them."""
     return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES else None
 
 
-_declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=_find_field_route)
+_declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)
 _DEBT_CHECKS: StaleChecks = {has_debt_changed: StaleReason.OWED}
 _PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
-_INVOICE_CHECKS: StaleChecks = {has_cancelled_invoice: StaleReason.OWED}
 KINDS = (
     _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
     _declare(template=HEADCOUNT_REQUEST, stale_checks={has_new_headcounts: StaleReason.ANSWERED}),
@@ -70,9 +63,5 @@ KINDS = (
     _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),
     _declare(template=CERTIFICATE, stale_checks=_PAYMENT_CHECKS),
-    _declare(
-        template=DUES_INVOICE, stale_checks={**_INVOICE_CHECKS, **_DEBT_CHECKS}, iter_samples=_iter_invoice_samples
-    ),
-    _declare(template=DUES_CREDIT_NOTE, iter_samples=_iter_invoice_samples),
-    MailingKind(name=COPY_MAILING_KIND, stale_checks=_INVOICE_CHECKS),
+    MailingKind(name=COPY_MAILING_KIND, stale_checks={has_cancelled_invoice: StaleReason.OWED}),
 )

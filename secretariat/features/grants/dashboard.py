@@ -9,10 +9,8 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
-    GrantsRoute,
-)
 from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
 from secretariat.hookspecs.dashboard import (

@@ -9,10 +9,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import GrantsRoute
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.grants.models import Expense, Grant
 from secretariat.features.grants.queries import load_received_instalments
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_held_events,

@@ -11,10 +11,8 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     join_details,
 )
-from secretariat.core.routes import (
-    GrantsRoute,
-)
 from secretariat.features.grants.queries import load_grants
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.hookspecs.search import (
     SearchEntry,
     build_work_entry,

@@ -20,8 +20,10 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency
 from secretariat.features.dues.cli.dues import find_due_by_reference
-from secretariat.features.dues.commands import CreditInvoice, IssueInvoices
-from secretariat.features.dues.rules.invoice_tax import RECOVERY_FEE, Taxation, compute_late_penalty
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.rules import RECOVERY_FEE, compute_late_penalty
+from secretariat.features.invoices.service import InvoicesService
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -66,37 +68,41 @@ def add_commands(commands: Any) -> None:
 
 def list_invoices(context: CommandContext, arguments: Any) -> None:
     """Print the invoices and credit notes, optionally of one year."""
-    rows = context.app.dues.invoices().rows
+    rows = context.app.service(InvoicesService).invoices().rows
     _echo_invoices(context.app, [row.id for row in rows if arguments.year in (None, row.issued_on.year)], arguments)
 
 
 def issue_invoices(context: CommandContext, arguments: Any) -> None:
     """Issue invoices for the given dues. A due that is already invoiced keeps its invoice."""
-    from secretariat.features.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
+    from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 
     app = context.app
     dues = [find_due_by_reference(app, reference) for reference in arguments.references]
     due_ids = tuple(due.id for due in dues)
-    taxation = arguments.tax or next((row.taxation for row in reversed(app.dues.invoices().rows)), None)
+    taxation = arguments.tax or next(
+        (row.taxation for row in reversed(app.service(InvoicesService).invoices().rows)), None
+    )
     if taxation is None:
         raise UserError(N_("Say with --tax how dues are taxed: your accountant knows."))
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
-    _echo_invoices(app, app.dues.issue_invoices(command), arguments)
-    if warning := format_undeliverable_invoice_warning(dues, app.dues.invoices(), command.taxation):
+    _echo_invoices(app, app.service(InvoicesService).issue_invoices(command), arguments)
+    if warning := format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), command.taxation):
         echo_error(warning)
 
 
 def credit_invoice(context: CommandContext, arguments: Any) -> None:
     """Cancel an invoice with a credit note."""
     command = CreditInvoice(id=_find_invoice(context.app, arguments.number).id, reason=arguments.reason)
-    _echo_invoices(context.app, (context.app.dues.credit_invoice(command),), arguments)
+    _echo_invoices(context.app, (context.app.service(InvoicesService).credit_invoice(command),), arguments)
 
 
 def print_invoice(context: CommandContext, arguments: Any) -> None:
     """Write an invoice or a credit note as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     invoice = _find_invoice(context.app, arguments.number)
-    context.app.dues_letters.write_invoice(invoice.id, target, ConsoleProgress(), is_updated=arguments.updated)
+    context.app.service(InvoicesService).write_invoice(
+        invoice.id, target, ConsoleProgress(), is_updated=arguments.updated
+    )
     echo_saved(target, as_json=arguments.json)
 
 
@@ -108,7 +114,7 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.due_id)
     if not (invoice.is_active and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
         raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
-    currency_unit = get_currency(app.dues.invoices().currency)
+    currency_unit = get_currency(app.service(InvoicesService).invoices().currency)
     amount = compute_late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
     if arguments.json:
         echo_json(
@@ -138,14 +144,16 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
 
 
 def _find_invoice(app: Application, number: str) -> InvoiceRow:
-    invoice = next((row for row in app.dues.invoices().rows if row.number == number.strip().upper()), None)
+    invoice = next(
+        (row for row in app.service(InvoicesService).invoices().rows if row.number == number.strip().upper()), None
+    )
     if invoice is None:
         raise NotFoundError(N_("No invoice has the number “{number}”: look at “invoices list”."), number=number)
     return invoice
 
 
 def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None:
-    book, wanted_ids = app.dues.invoices(), set(ids)
+    book, wanted_ids = app.service(InvoicesService).invoices(), set(ids)
     rows = [row for row in book.rows if row.id in wanted_ids]
     if arguments.json:
         echo_json_rows(

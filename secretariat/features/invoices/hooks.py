@@ -2,10 +2,29 @@
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping
+from typing import TYPE_CHECKING, Any
 
+from secretariat.core.i18n import N_
+from secretariat.core.routes import ComposerRoute
+from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueActionsBuilder
 from secretariat.features.invoices import FEATURE
+from secretariat.features.invoices.routes import InvoicesRoute, SendInvoicesRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
+
+if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
+    from secretariat.application import Application
+    from secretariat.features.dues.ui.shared.hookspecs import DuesView
+    from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.features.member_directory.rows import MemberTimelineEntry
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
 
 
 def _add_commands(commands: Any) -> None:
@@ -15,3 +34,46 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("invoices",), _add_commands))
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.invoices.ui import InvoicesPage
+
+    return InvoicesPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(key="invoices", tab=Tab.DUES, label=N_("Invoices"), routes=(InvoicesRoute,), load=_load_page),
+    order=70,
+)
+
+
+@DUE_MENUS.implement(FEATURE)
+def _build_due_menu(view: DuesView) -> DueActionsBuilder:
+    from secretariat.features.invoices.ui import InvoiceMenu
+
+    return InvoiceMenu(view.widget, view.context, view.show_form).build_actions
+
+
+@MAILING_KINDS.implement(FEATURE, order=21)
+def _load_mailing_kinds() -> Iterable[MailingKind]:
+    from secretariat.features.invoices.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    if not isinstance(route, SendInvoicesRoute):
+        return None
+    from secretariat.features.invoices.service import InvoicesService
+
+    return app.service(InvoicesService).prepare_invoices(route.invoice_ids)
+
+
+@TIMELINE_ENTRIES.implement(FEATURE)
+def _load_timeline_entries(session: Session, party_id: int, currency: str) -> Iterable[MemberTimelineEntry]:
+    from secretariat.features.invoices.service import iter_timeline_entries
+
+    return iter_timeline_entries(session, party_id, currency)

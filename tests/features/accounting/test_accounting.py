@@ -23,11 +23,13 @@ from secretariat.features.accounting.service import EmptyPeriodError
 from secretariat.features.accounting.text import format_gift_declaration_reminder
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, Territory
-from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
+from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets_and_participant_import import RecordTicketPayment
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import State
@@ -133,10 +135,12 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
     add_invoicing_details(app)
     (brume,), (caillou,) = app.dues.member_dues(members["Brume"]), app.dues.member_dues(members["Caillou"])
     app.dues.add_due_lines(AddDueLines(id=brume.id, version=brume.version, vat_rate=Decimal(20)))
-    _same, invoice = app.dues.issue_invoices(IssueInvoices(due_ids=(brume.id, caillou.id), taxation=Taxation.VAT))
+    _same, invoice = app.service(InvoicesService).issue_invoices(
+        IssueInvoices(due_ids=(brume.id, caillou.id), taxation=Taxation.VAT)
+    )
     assert moves(app) == [{"4110": 120, "4457": -120}, {"7560": 50, "4457": -50}]
     set_clock_date(clock, JANUARY)
-    app.dues.credit_invoice(CreditInvoice(id=invoice, reason="Erreur"))
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur"))
     app.dues.cancel_due(
         CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")
     )

@@ -28,6 +28,8 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.dues import commands
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from tests.helpers.services import accounting_sample as sample
 from tests.helpers.services.accounting_sample import FEC, NEXT_YEAR, YEAR, pay, set_clock_date, sum_column
 from tests.helpers.services.bank_sample import accept_first_proposals
@@ -124,11 +126,13 @@ class Treasurer:
         self.app.dues.cancel_due(commands.CancelDue(**self._due(), reason="Départ"))
 
     def do_invoice(self) -> None:
-        self.app.dues.issue_invoices(commands.IssueInvoices(due_ids=(self._due()["id"],), taxation=Taxation.VAT))
+        self.app.service(InvoicesService).issue_invoices(
+            IssueInvoices(due_ids=(self._due()["id"],), taxation=Taxation.VAT)
+        )
 
     def do_credit(self) -> None:
-        row = self.chance.choice(self.app.dues.invoices().rows)
-        self.app.dues.credit_invoice(commands.CreditInvoice(id=row.id, reason="Erreur"))
+        row = self.chance.choice(self.app.service(InvoicesService).invoices().rows)
+        self.app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="Erreur"))
 
     def do_call(self) -> None:
         year, ahead = self.chance.choice((2028, 2029)), timedelta(days=self.chance.choice((0, 30)))

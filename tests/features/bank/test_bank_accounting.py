@@ -11,7 +11,8 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.accounting.bank_matches import BankMatchConflictError
 from secretariat.features.accounting.commands import UnlockAccounts
-from secretariat.features.accounting.rows import ClosingIssueKind
+from secretariat.features.accounting.documents.export_tables import build_accounting_tables
+from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
@@ -398,3 +399,25 @@ def test_what_was_refunded_on_the_day_typed_is_credit_from_the_day_of_the_bank(a
         app, import_bank_lines(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, payment_id=payment_id
     )
     assert (balances(app, until(3)), balances(app)) == ((700, 0, 1500), (600, 0, 1500))
+
+
+def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(app: Application, brume: int) -> None:
+    import_bank_lines(app, BRUME)
+    before = app.accounting.accounts(YEAR)
+    assert ClosingIssueKind.LINES in {gap.lack for gap in before.gaps}
+    assert AccountingDocumentKind.LINES in build_accounting_tables(before)
+    assert held(app) == [brume]
+    app.association.set_feature_enabled("bank", is_enabled=False)
+    after = app.accounting.accounts(YEAR)
+    assert (after.entries, after.figures, after.totals) == (before.entries, before.figures, before.totals)
+    assert (after.gaps, held(app)) == ((), [])
+    assert AccountingDocumentKind.LINES not in build_accounting_tables(after)
+
+
+def test_a_payment_cancelled_while_statements_are_off_still_releases_its_line(app: Application, brume: int) -> None:
+    accept_first_proposals(app, *import_bank_lines(app, BRUME))
+    app.association.set_feature_enabled("bank", is_enabled=False)
+    (payment,) = app.dues.payments()
+    app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
+    assert len(app.service(BankService).unmatched_dates()) == 1
+    assert balances(app) == (600, -600, 2100)

@@ -14,7 +14,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
-from secretariat.features.dues.text.letter_template_types import TEMPLATES
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
@@ -31,6 +30,7 @@ from tests.helpers.services.dues_letters_sample import (
     read_letter_texts,
     record_sent_letter,
 )
+from tests.helpers.services.invoices import BILLING_TEMPLATES
 
 
 @pytest.fixture
@@ -328,7 +328,7 @@ def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
     assert [part.code for part in parts if hasattr(part, "code")] == [""]
 
 
-@pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
+@pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
 def test_the_editor_says_when_each_passage_appears_and_gives_the_text_back(kind: TemplateType) -> None:
     text = resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
     parsed = parse_paragraphs(text)

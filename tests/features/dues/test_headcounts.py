@@ -17,7 +17,6 @@ from secretariat.features.dues.commands import (
     AdjustDue,
     AdjustDuesToHeadcounts,
     CloseCampaign,
-    IssueInvoices,
     RecordHeadcounts,
     RecordPayment,
 )
@@ -28,6 +27,8 @@ from secretariat.features.dues.rules.headcount_corrections import CORRECTION, RE
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.service.declared_headcounts import CallsChangedError
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.models import Headcount
 from tests.helpers.pdf.pdf_samples import flat
@@ -179,7 +180,9 @@ def test_a_due_that_was_changed_by_hand_is_corrected_only_by_itself(app: Applica
 
 def test_an_invoiced_due_is_shown_and_not_corrected(app: Application) -> None:
     party_id = create_debtors(app)["Écume"]
-    app.dues.issue_invoices(IssueInvoices(due_ids=(app.dues.member_dues(party_id)[0].id,), taxation=Taxation.OUTSIDE))
+    app.service(InvoicesService).issue_invoices(
+        IssueInvoices(due_ids=(app.dues.member_dues(party_id)[0].id,), taxation=Taxation.OUTSIDE)
+    )
     row = note(app, party_id, 30)
     assert row.outcome is HeadcountOutcome.INVOICED
     with pytest.raises(CallsChangedError):

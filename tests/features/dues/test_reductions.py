@@ -14,19 +14,14 @@ from secretariat.core.errors import ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import EUR
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.dues.commands import (
-    DeleteScale,
-    IssueInvoices,
-    LinkScaleResolution,
-    RecordPayment,
-    SaveScale,
-    SimulateScale,
-)
+from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, RecordPayment, SaveScale, SimulateScale
 from secretariat.features.dues.documents.scale_handout import build_scale_handout
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
 from secretariat.pdf.letterhead_document_with_tables import write_table_document
@@ -133,10 +128,10 @@ def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
     for text in read_letter_texts(app.dues_letters.prepare_calls(2028), young):
         assert "300,00 €, pour un effectif déclaré de 12 salariés, après la réduction « Créée il y a moins" in text
     due_ids = (app.dues.member_dues(young)[0].id,)
-    issued = app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
+    issued = app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
     assert (
         "Créée il y a moins de 3 ans, −50 % 1 −300,00 €"
-        in read_letter_texts(app.dues_letters.prepare_invoices(issued), young)[0]
+        in read_letter_texts(app.service(InvoicesService).prepare_invoices(issued), young)[0]
     )
 
 

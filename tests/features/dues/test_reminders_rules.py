@@ -14,9 +14,9 @@ from secretariat.features.dues.rules.reminder_schedule import (
     find_reminder_hold,
     list_reminder_dates,
 )
-from secretariat.features.dues.text.letter_template_types import TEMPLATES
 from secretariat.features.mail.rules import BILLING_MAILING_KINDS
 from tests.helpers.dues_status import reason_text
+from tests.helpers.services.invoices import BILLING_TEMPLATES
 
 DUE_ON = date(2027, 2, 28)
 IN_TIME = date(2027, 3, 15)
@@ -35,7 +35,7 @@ def describe_reminder(
 
 
 def test_who_settles_the_invoices_is_written_to_about_every_kind_of_letter_of_the_dues() -> None:
-    assert {kind.name for kind in TEMPLATES} == BILLING_MAILING_KINDS
+    assert {kind.name for kind in BILLING_TEMPLATES} == BILLING_MAILING_KINDS
 
 
 def test_a_due_is_reminded_from_fifteen_days_after_its_day() -> None:

@@ -17,7 +17,6 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError, NotFoundError, StaleRecordError, UserError, ValidationError
 from secretariat.core.registry import list_optional_features
-from secretariat.core.routes import GrantsRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
@@ -39,6 +38,7 @@ from secretariat.features.grants.commands import (
 )
 from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.queries.grant_details import load_accounts_votes
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
 from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
 from secretariat.features.grants.service import GrantsService

@@ -11,9 +11,11 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.features.dues.commands import AdjustDue, CreditInvoice
+from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.rules.invoice_tax import Taxation
-from secretariat.features.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
+from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.correspondence import LETTER
 from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
@@ -34,7 +36,7 @@ def members(app: Application) -> dict[str, int]:
 
 def files(app: Application, *invoice_ids: int) -> list[bytes]:
     """Return the content of each invoice's e-mail attachment."""
-    letters = app.dues_letters.prepare_invoices(invoice_ids)
+    letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
     letters.prerender_attachments(letters.addressees, (LETTER,))
     return [letters.build_enclosures(addressee, (LETTER,))[0].content for addressee in letters.addressees]
 
@@ -84,7 +86,7 @@ def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
     pay(app, members["Écume"], "600")
     process = "BusinessProcessSpecifiedDocumentContextParameter/ID"
     assert read_xml_values(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
-    (note,) = files(app, app.dues.credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
+    (note,) = files(app, app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
     values = read_xml_values(
         note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount"
     )
@@ -96,7 +98,7 @@ def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, memb
     ids = (*issue(app, members["Awa"]), *issue(app, members["Écume"], taxation=Taxation.VAT))
     assert sorted(held(pdf) is None for pdf in files(app, *ids)) == [False, True]
     for some, has_data in ((ids, False), (ids[1:], True)):
-        letters = app.dues_letters.prepare_invoices(some)
+        letters = app.service(InvoicesService).prepare_invoices(some)
         letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
         assert (held(printed.getvalue()) is not None) == has_data
 
@@ -104,11 +106,13 @@ def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, memb
 def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Application, members: dict[str, int]) -> None:
     """BR-FR-12."""
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
-    assert ": Nuage IA. " in format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
-    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.OUTSIDE)
+    assert ": Nuage IA. " in format_undeliverable_invoice_warning(
+        dues, app.service(InvoicesService).invoices(), Taxation.VAT
+    )
+    assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.OUTSIDE)
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
-    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
+    assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.VAT)
     pdfs = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
     assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
 

@@ -18,10 +18,13 @@ from secretariat.core.progress import Progress
 from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, CreditInvoice
+from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
 from secretariat.features.dues.rules import DueLineKind
-from secretariat.features.dues.rules.invoice_tax import Taxation, compute_late_penalty, compute_net_amounts
-from secretariat.features.dues.service.invoices import CannotInvoiceError, InvoiceImmutableError
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.service.invoiced_dues import InvoiceImmutableError
+from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
+from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState, StaleReason
@@ -42,7 +45,7 @@ def members(app: Application) -> dict[str, int]:
 
 
 def numbers(app: Application) -> list[str]:
-    return [row.number for row in app.dues.invoices().rows]
+    return [row.number for row in app.service(InvoicesService).invoices().rows]
 
 
 def send(app: Application, letters: Correspondence, party_id: int) -> int:
@@ -93,7 +96,7 @@ def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
     pay(app, members["Écume"], "200")
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
-    for text in read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Écume"]):
+    for text in read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), members["Écume"]):
         for phrase in (
             "Facture FAC-2027-0001 du 1er juin 2027",
             "Arvenne Numérique, 8 place des Ateliers, 79000 Niort",
@@ -122,9 +125,12 @@ def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Appli
     pay(app, members["Awa"], "120")
     ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE if code == "EUR" else Taxation.NO_TGC)
     assert numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
-    letters = app.dues_letters.prepare_invoices(ids)
-    notes = app.dues_letters.prepare_invoices(
-        [app.dues.credit_invoice(CreditInvoice(id=invoice_id, reason="essai")) for invoice_id in ids]
+    letters = app.service(InvoicesService).prepare_invoices(ids)
+    notes = app.service(InvoicesService).prepare_invoices(
+        [
+            app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="essai"))
+            for invoice_id in ids
+        ]
     )
     for name, party_id in members.items():
         for text in read_letter_texts(letters, party_id):
@@ -139,14 +145,16 @@ def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Appli
 def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, members: dict[str, int]) -> None:
     party_id = members["Horizon"]
     ids = issue(app, party_id)
-    before = read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id)
+    before = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
-    printed, email = read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id)
+    printed, email = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id)
     assert (printed.partition("Voici")[2], email) == (before[0].partition("Voici")[2], before[1])
     assert "1 RUE NEUVE" in printed, "the envelope goes where he is today"
     pay(app, party_id, "1200")
-    for earlier, text in zip(before, read_letter_texts(app.dues_letters.prepare_invoices(ids), party_id), strict=True):
+    for earlier, text in zip(
+        before, read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id), strict=True
+    ):
         assert ("acquittée" in text, "Pour régler" in text) == (True, False)
         assert earlier[earlier.index("Émetteur") : earlier.index("Pour régler")] in text
     assert issue(app, party_id) == ids
@@ -154,7 +162,7 @@ def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, 
 
 
 def test_no_text_leaves_out_what_an_invoice_states(app: Application, members: dict[str, int]) -> None:
-    letters = app.dues_letters.prepare_invoices(issue(app, members["Écume"])).with_body("Bonjour.")
+    letters = app.service(InvoicesService).prepare_invoices(issue(app, members["Écume"])).with_body("Bonjour.")
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Émetteur" in text
         assert "Hors champ d’application de la TVA" in text
@@ -172,18 +180,18 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
     ):
         with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
             change()
-    note = app.dues.credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
+    note = app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
     for document_id in (invoice, note):
         with pytest.raises(InvoiceImmutableError):
-            app.dues.credit_invoice(CreditInvoice(id=document_id, reason="encore"))
+            app.service(InvoicesService).credit_invoice(CreditInvoice(id=document_id, reason="encore"))
     app.dues.adjust_due(lower)
     issue(app, members["Écume"])
-    assert [(row.number, row.total, row.is_active) for row in app.dues.invoices().rows] == [
+    assert [(row.number, row.total, row.is_active) for row in app.service(InvoicesService).invoices().rows] == [
         ("FAC-2027-0001", 600, False),
         ("AV-2027-0001", 600, False),
         ("FAC-2027-0002", 300, True),
     ]
-    for text in read_letter_texts(app.dues_letters.prepare_invoices([invoice]), members["Écume"]):
+    for text in read_letter_texts(app.service(InvoicesService).prepare_invoices([invoice]), members["Écume"]):
         assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
 
 
@@ -223,19 +231,19 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     with pytest.raises(ValidationError):
         issue(app, members["Écume"])
     issue(app, members["Écume"], taxation=Taxation.VAT)
-    (row,) = app.dues.invoices().rows
+    (row,) = app.service(InvoicesService).invoices().rows
     assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
-    app.dues.credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
     issue(app, members["Écume"], taxation=Taxation.VAT)
-    assert [(row.net, row.tax) for row in app.dues.invoices().rows][-1] == (300, 60)
+    assert [(row.net, row.tax) for row in app.service(InvoicesService).invoices().rows][-1] == (300, 60)
 
 
 def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Application, members: dict[str, int]) -> None:
     ids = issue(app, members["Écume"])
-    mailing = send(app, app.dues_letters.prepare_invoices(ids), members["Écume"])
-    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    mailing = send(app, app.service(InvoicesService).prepare_invoices(ids), members["Écume"])
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     assert app.outbox.claim_next_email(USER) is None
     assert [row.reply for row in app.outbox.messages(mailing)] == [StaleReason.OWED]
 
@@ -245,12 +253,12 @@ def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
 ) -> None:
     ids = issue(app, members["Écume"])
     mailing = queue_mailing(
-        app, app.dues_letters.prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
+        app, app.service(InvoicesService).prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
     )
     assert not app.outbox.find_stale_letters(mailing)
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
-    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     assert "à poster : FAC-2027-0001." in flat(commits[0].notices[0])
     app.outbox.withdraw_letters(app.outbox.find_stale_letters(mailing))
     assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
@@ -260,13 +268,13 @@ def test_an_invoice_printed_months_later_reads_the_same(
     app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:
     ids = issue(app, members["Horizon"])
-    before = read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Horizon"])
+    before = read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), members["Horizon"])
     clock.instant += timedelta(days=400)
-    assert read_letter_texts(app.dues_letters.prepare_invoices(ids), members["Horizon"]) == before
+    assert read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), members["Horizon"]) == before
 
 
 def printed(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
-    app.dues_letters.write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
+    app.service(InvoicesService).write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
     return flat(extract_pdf_text(file.read_bytes()))
 
 
@@ -285,12 +293,12 @@ def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_can
 ) -> None:
     party_id, file = members["Écume"], tmp_path / "facture.pdf"
     (invoice_id,) = issue(app, party_id)
-    send(app, app.dues_letters.prepare_invoices((invoice_id,)), party_id)
+    send(app, app.service(InvoicesService).prepare_invoices((invoice_id,)), party_id)
     (sent,) = accept(app)
     settle(app, street="2 rue Neuve")
     printed(app, invoice_id, file)
     assert file.read_bytes() == sent
-    app.dues.credit_invoice(CreditInvoice(id=invoice_id, reason="erreur"))
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="erreur"))
     assert "AV-2027-0001" in printed(app, invoice_id, file)
 
 
@@ -300,14 +308,16 @@ def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
     party_id = members["Écume"]
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
     ids = issue(app, party_id)
-    send(app, app.dues_letters.prepare_invoices(ids), party_id)
+    send(app, app.service(InvoicesService).prepare_invoices(ids), party_id)
     (invoice,) = accept(app)
     letters = app.dues_letters.prepare_reminders()
     assert [file.content for file in letters.build_attachments(addressee(letters, party_id), ["sent"])] == [invoice]
     assert letters.build_attachments(addressee(letters, members["Awa"]), ["sent"]) == ()
     assert letters.filter_printed_keys(["letter", "sent", "bank"]) == set()
-    assert addressee(app.dues_letters.prepare_invoices(ids), party_id).exclusion_reason is not None, "he has it"
-    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert addressee(app.service(InvoicesService).prepare_invoices(ids), party_id).exclusion_reason is not None, (
+        "he has it"
+    )
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
     issue(app, party_id)
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
     app.outbox.send_copy(app.outbox.party_messages(party_id)[0].id, USER)
@@ -316,7 +326,7 @@ def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
 
 
 def test_a_reminder_takes_no_other_file_for_the_invoice(app: Application, members: dict[str, int]) -> None:
-    letters = app.dues_letters.prepare_invoices(issue(app, members["Écume"]))
+    letters = app.service(InvoicesService).prepare_invoices(issue(app, members["Écume"]))
     queue_mailing(app, letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
     accept(app)
     assert "sent" not in [enclosure.key for enclosure in app.dues_letters.prepare_reminders().enclosures]
@@ -344,3 +354,11 @@ def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, m
         (card,) = letters.build_attachments(recipient, ["card"])
         assert recipient.name in flat(extract_pdf_text(card.content))
         assert recipient.number in flat(extract_pdf_text(card.content))
+
+
+def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"])
+    app.association.set_feature_enabled("invoices", is_enabled=False)
+    due = due_of(app, members["Écume"])
+    with pytest.raises(InvoiceImmutableError, match=r"FAC-2027-0001.*Réglages › Fonctionnalités"):
+        app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))

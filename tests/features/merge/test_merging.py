@@ -14,10 +14,12 @@ from secretariat.core.errors import NotFoundError, StaleRecordError
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.store import Store
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.dues.commands import AdjustDue, IssueInvoices
+from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.members.commands import AddConsent, AddMember, ChangeState
@@ -109,7 +111,7 @@ def test_an_invoice_does_not_make_the_absorbed_record_s_call_stay_where_amounts_
     add_invoicing_details(app)
     (due,) = app.dues.member_dues(both.new)
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(150), reason="Arrivée en mars"))
-    app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     (double,) = app.merge.compare(both.old, both.new).duplicate_dues
     assert [(due.amount, due.id == double.staying) for due in double.calls] == [(300, True), (150, False)]
 
@@ -118,14 +120,14 @@ def test_an_invoiced_call_is_cancelled_by_a_credit_note_that_no_undo_erases(app:
     both = prepare_duplicates(app)
     add_invoicing_details(app)
     calls = app.merge.compare(both.old, both.new).duplicate_dues[0].calls
-    app.dues.issue_invoices(IssueInvoices(due_ids=(calls[1].id,), taxation=Taxation.OUTSIDE))
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(calls[1].id,), taxation=Taxation.OUTSIDE))
     assert app.merge.compare(both.old, both.new).duplicate_dues[0].staying == calls[1].id
     assert_undoable(app, lambda: merge(app, both.old, both.new))
     app.undo()
     merge_id = merge(app, both.old, both.new, staying=frozenset({calls[0].id}))
     assert "AV-2027-0001" in app.merge.preview_unmerge(merge_id).stays[0].title
     app.undo()
-    assert [(row.number, row.party_id) for row in app.dues.invoices().rows] == [
+    assert [(row.number, row.party_id) for row in app.service(InvoicesService).invoices().rows] == [
         ("FAC-2027-0001", both.new),
         ("AV-2027-0001", both.new),
     ]

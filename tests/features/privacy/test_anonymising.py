@@ -19,9 +19,11 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.accounting.models import BankStatement
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.commands import CallMissingDues, IssueInvoices
+from secretariat.features.dues.commands import CallMissingDues
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
@@ -120,7 +122,7 @@ def test_what_the_law_keeps_is_told_before_and_goes_after_ten_years(
     app: Application, sample: PrivacySample, clock: FixedClock
 ) -> None:
     due = next(row for row in app.dues.campaign_detail().rows if row.party_id == sample.member)
-    app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     retention_text = " ".join(app.privacy.plan_erasure([sample.member]).by_law)
     assert "Factures (1)\u00a0: dix ans, jusqu’au 01/06/2037" in retention_text
     assert "(1)\u00a0: dix ans, jusqu’au 04/02/2037" in retention_text

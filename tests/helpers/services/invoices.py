@@ -5,9 +5,13 @@ from __future__ import annotations
 from secretariat.application import Application
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.commands import IssueInvoices
+from secretariat.features.dues.mailing_kinds import KINDS as DUES_KINDS
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.mailing_kinds import KINDS as INVOICE_KINDS
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.mail.composer_hookspecs import LetterTemplate
 
 SIRET = "75143787200029"
 
@@ -23,4 +27,7 @@ def due_of(app: Application, party_id: int) -> DueRow:
 
 def issue(app: Application, *party_ids: int, taxation: Taxation = Taxation.OUTSIDE, **more: str) -> tuple[int, ...]:
     due_ids = tuple(due_of(app, party_id).id for party_id in party_ids)
-    return app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=taxation, **more))
+    return app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=taxation, **more))
+
+
+BILLING_TEMPLATES = [kind.template for kind in (*DUES_KINDS, *INVOICE_KINDS) if isinstance(kind, LetterTemplate)]

@@ -40,7 +40,6 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_instalments_form,
 )
 from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
-from secretariat.features.dues.ui.issue_send_cancel_invoices import build_invoice_form
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
@@ -54,6 +53,7 @@ from secretariat.features.events.ui.registration_and_ticket_forms import (
 from secretariat.features.grants.ui.application_and_step_forms import open_grant_form, open_grant_step_form
 from secretariat.features.grants.ui.expense_form import open_expense_form
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.invoices.ui import build_invoice_form
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage

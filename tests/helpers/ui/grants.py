@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.routes import GrantsRoute
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.view import GrantsView
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.windows import settle

@@ -12,7 +12,7 @@ from typing import Any
 from secretariat.core.routes import AccountingRoute, DuesRoute, PaymentRoute
 from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
-from secretariat.features.dues.commands import IssueInvoices, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
@@ -22,7 +22,6 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_follow_up_form,
     build_refund_form,
 )
-from secretariat.features.dues.ui.issue_send_cancel_invoices import build_credit_note_form
 from secretariat.features.events.commands.tickets_and_participant_import import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
@@ -30,6 +29,9 @@ from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_narrative_form
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.invoices.ui import build_credit_note_form
 from secretariat.features.meetings.ui.decision_follow_up_forms import OutcomeEditor
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
@@ -80,7 +82,9 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
         view = _go_to(window, DuesRoute()).campaign
         due = next(row for row in view.list.model.rows if row.balance and not row.paid and not row.is_cancelled)
         if is_invoiced:
-            window.context.opened.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=next(iter(Taxation))))
+            window.context.opened.service(InvoicesService).issue_invoices(
+                IssueInvoices(due_ids=(due.id,), taxation=next(iter(Taxation)))
+            )
             settle(window)
         next(action for action in view.build_row_menu((due,)).actions() if action.text().startswith(verb)).trigger()
 

@@ -17,7 +17,6 @@ from secretariat.core.routes import (
     DecisionsRoute,
     DuesRoute,
     DuesScalesRoute,
-    GrantsRoute,
     HeadcountsRoute,
     HomeRoute,
     LateDuesRoute,
@@ -38,6 +37,7 @@ from secretariat.core.routes import (
 )
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.rules.enums import ElectionKind

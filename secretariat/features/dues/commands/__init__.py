@@ -1,4 +1,4 @@
-"""Define the commands on dues, payments and invoices; each validates and normalises its fields."""
+"""Define the commands on dues and payments; each validates and normalises its fields."""
 
 from __future__ import annotations
 
@@ -19,9 +19,8 @@ from secretariat.features.dues.commands.scales_and_headcounts import SaveScale a
 from secretariat.features.dues.commands.scales_and_headcounts import SimulateScale as SimulateScale
 from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
 from secretariat.features.dues.rules.instalments import ScheduledInstalment
-from secretariat.features.dues.rules.invoice_tax import Taxation
 
-_REASON_REQUIRED = N_("Say why in a few words: the reason is kept in the history.")
+REASON_REQUIRED = N_("Say why in a few words: the reason is kept in the history.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -202,7 +201,7 @@ class AdjustDue:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_spaces("reason")
-        check.require("reason", _REASON_REQUIRED)
+        check.require("reason", REASON_REQUIRED)
         if self.amount < 0:
             check.add_error("amount", N_("An amount of dues cannot be negative: type 0 for no dues."))
         check.finish()
@@ -284,36 +283,10 @@ class MarkCallsSent:
     sent_on: date
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class IssueInvoices:
-    """Issue one invoice per due; ``order_reference`` is the member's own reference to print on it."""
-
-    due_ids: tuple[int, ...]
-    taxation: Taxation
-    order_reference: str = ""
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.collapse_spaces("order_reference")
-        check.parse_choice("taxation", Taxation)
-        check.finish()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CreditInvoice:
-    """Cancel an invoice by a credit note, with its reason."""
-
-    id: int
-    reason: str
-
-    def __post_init__(self) -> None:
-        _check_reason(self)
-
-
-def _check_reason(request: CancelPayment | CancelDue | CreditInvoice) -> None:
+def _check_reason(request: CancelPayment | CancelDue) -> None:
     check = FieldValidator(request)
     check.collapse_spaces("reason")
-    check.require("reason", _REASON_REQUIRED)
+    check.require("reason", REASON_REQUIRED)
     check.finish()
 
 

@@ -14,7 +14,7 @@ from secretariat.features.dues.queries.due_balances import (
     load_year_dues,
 )
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.invoices import load_invoice_book, load_invoice_rows
+from secretariat.features.dues.queries.invoices import load_invoice_rows
 from secretariat.features.dues.queries.payments_and_credits import (
     check_not_refunded,
     load_open_charges,

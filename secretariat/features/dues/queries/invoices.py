@@ -11,12 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_territory
 from secretariat.features.dues.models import Invoice
-from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rows.invoices import InvoiceBook, InvoiceRow
-from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.dues.rows.invoices import InvoiceRow
 
 
 def is_credited() -> ColumnElement[bool]:
@@ -56,15 +52,3 @@ def load_invoice_rows(
 
 def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
     return (Decimal(stored[0]), date.fromisoformat(stored[1]) if stored[1] else None) if stored else None
-
-
-def load_invoice_book(session: Session) -> InvoiceBook:
-    """Load all invoices and credit notes, with the tax territory and the currency."""
-    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
-    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
-    return InvoiceBook(
-        unaddressed=frozenset(unaddressed),
-        rows=load_invoice_rows(session),
-        territory=load_territory(session),
-        currency=load_currency(session).code,
-    )

@@ -8,7 +8,6 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rules.invoice_tax import Taxation
 
 
@@ -45,17 +44,3 @@ class InvoiceRow:
     def is_active(self) -> bool:
         """Return whether this is an invoice that no credit note has cancelled."""
         return not (self.cancels or self.cancelled_by)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class InvoiceBook:
-    """All invoices and credit notes, in the order of their issue.
-
-    The Factur-X of the ``unaddressed`` parties would lack its buyer's electronic address (BR-FR-12): organisations
-    with neither SIRET nor VAT number, persons without e-mail either.
-    """
-
-    rows: tuple[InvoiceRow, ...]
-    territory: Territory
-    currency: str
-    unaddressed: frozenset[int] = frozenset()

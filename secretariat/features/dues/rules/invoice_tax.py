@@ -1,18 +1,12 @@
-"""Define the tax regimes of invoices (COT-5) and split dues into net amounts and tax (TV-COT-03)."""
+"""Define the tax regimes of invoices (COT-5)."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from decimal import Decimal
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.core.money import Currency, round_half_up
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.rules import ZERO, compute_vat
-
-INVOICE, CREDIT_NOTE = "invoice", "credit_note"
-"""Template names, also used as mailing kinds."""
+from secretariat.features.dues.rules import ZERO
 
 
 class Taxation(TextChoices):
@@ -54,33 +48,3 @@ class Taxation(TextChoices):
     @property
     def territory(self) -> Territory:
         return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE
-
-
-RECOVERY_FEE = Decimal(40)
-"""Flat fee in euros that a business owes per invoice paid late (C. com. D.441-5)."""
-
-
-def compute_late_penalty(owed: Decimal, rate: Decimal, days: int, currency: Currency) -> Decimal:
-    """Compute late-payment interest on an amount with tax, at a yearly percentage ``rate`` (TV-COT-04)."""
-    return round_half_up(owed * rate * max(days, 0) / 36_500, currency)
-
-
-class TaxMismatchError(UserError):
-    """Raised when tax was added to a due but the chosen tax regime has no rate."""
-
-
-def compute_net_amounts(
-    amounts: Sequence[Decimal], added_tax: Decimal, taxation: Taxation, currency: Currency
-) -> tuple[Decimal, ...]:
-    """Compute the invoice lines of a due without tax, so that with tax they equal the amount owed.
-
-    Unless exactly this tax was added to the due, the amount owed is treated as tax-inclusive; the first line absorbs
-    rounding differences. Raises ``TaxMismatchError``.
-    """
-    if added_tax and not taxation.rate:
-        raise TaxMismatchError(N_("Tax was added to this due: choose its rate."))
-    if added_tax and compute_vat(sum(amounts, ZERO), taxation.rate, currency) == added_tax:
-        return tuple(amounts)
-    gross = (sum(amounts, added_tax), *amounts[1:])
-    total, *others = (round_half_up(amount * 100 / (100 + taxation.rate), currency) for amount in gross)
-    return (total - sum(others, ZERO), *others)

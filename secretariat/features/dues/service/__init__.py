@@ -1,15 +1,12 @@
-"""Assemble the dues service from the actions on scales, campaigns, invoices and payments."""
+"""Assemble the dues service from the actions on scales, campaigns and payments."""
 
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.due_adjustment_and_collection import DueActions
-from secretariat.features.dues.service.invoices import InvoiceActions
 from secretariat.features.dues.service.reassign_payment_to_member import PaymentAssignmentActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
 
 
-class DuesService(
-    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, PaymentAssignmentActions, ScaleActions
-):
+class DuesService(CampaignActions, DueActions, HeadcountActions, RefundActions, PaymentAssignmentActions, ScaleActions):
     """Call dues, record payments and manage scales; each public method is one action or one query."""

@@ -33,7 +33,7 @@ from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debt_collection import DebtsDetail
 from secretariat.features.dues.rules import DueLineKind, DuesStatusResult, compute_vat
-from secretariat.features.dues.service.invoices import check_not_invoiced
+from secretariat.features.dues.service.invoiced_dues import check_not_invoiced
 from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit
 from secretariat.features.tasks.models import Note
 

@@ -3,25 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_money
-from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues import queries
-from secretariat.features.dues.documents.invoices import InvoiceLetters
 from secretariat.features.dues.documents.receipts_and_certificates import DuesCertificateLetters, ReceiptLetters
 from secretariat.features.dues.documents.request_and_reminder_letters import (
     CorrectionLetters,
@@ -52,21 +47,17 @@ from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
     DUES_CORRECTION,
-    DUES_CREDIT_NOTE,
-    DUES_INVOICE,
     DUES_REMINDER,
     FORMAL_NOTICE,
     HEADCOUNT_REQUEST,
     RECEIPT,
 )
 from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.queries import load_messages_by_document, load_personal_document, load_previous_messages
+from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules import UNDELIVERED_STATES
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_previous_documents_enclosure
 from secretariat.features.mail.text.template_engine import TemplateType
-from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
-from secretariat.features.members.rows import MemberAddressee
 
 
 class DuesLettersService(LetterServiceBase):
@@ -253,70 +244,6 @@ class DuesLettersService(LetterServiceBase):
                 ),
                 year=year,
             )
-
-    def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
-        """Prepare the letters for invoices or credit notes, keeping the latest per member.
-
-        Fails if none of the ids exists.
-        """
-        with self._store.read() as unit:
-            session = unit.session
-            if not (rows := queries.load_invoice_rows(session, invoice_ids)):
-                raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
-            last = rows[-1]
-            kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
-            by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
-            people = sorted(
-                load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party).values(),
-                key=lambda person: person.sort_key,
-            )
-            currency, on = load_currency(session), self._today(unit)
-            sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
-            previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
-            dues = queries.load_due_rows(session, on, Due.id.in_([row.due_id for row in by_party.values()]))
-
-            def to_addressee(reader: MemberAddressee) -> Addressee:
-                row = by_party[reader.party_id]
-                recipient = build_addressee(
-                    reader, format_money(row.total, currency), find_already_sent_reason(previous, reader)
-                )
-                return recipient if row.cancelled_by else replace(recipient, document_number=row.number)
-
-            return InvoiceLetters(
-                **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
-                title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
-                about_table=Campaign.__tablename__,
-                about_id=unit.get(Due, last.due_id).campaign_id,
-                detail_title=_("Total"),
-                invoices=by_party,
-                dues={due.party_id: due for due in dues},
-                addressees=tuple(map(to_addressee, people)),
-            )
-
-    def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
-        """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
-
-        ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Fails if the
-        invoice does not exist.
-        """
-        letters = self.prepare_invoices((invoice_id,))
-        ((party_id, invoice),) = letters.invoices.items()
-        if not (is_updated or invoice.cancelled_by):
-            with self._store.read() as unit:
-                message = load_messages_by_document(unit.session, (invoice.number,), self._today(unit)).get(
-                    invoice.number
-                )
-                sent = load_personal_document(unit.session, message.id) if message else None
-            if sent is not None:
-                with write_atomically(target) as file:
-                    file.write_bytes(sent.content)
-                return
-            if invoice.received is not None:
-                due_at_issue = replace(
-                    letters.dues[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
-                )
-                letters = replace(letters, dues={party_id: due_at_issue})
-        letters.write_pages(target, letters.addressees, (), progress)
 
     def _load_overdue_fields(self, unit: ReadUnit, kind: TemplateType, party_ids: Collection[int]) -> dict[str, Any]:
         """Load the constructor arguments shared by reminders and formal notices."""

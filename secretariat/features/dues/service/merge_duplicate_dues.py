@@ -13,7 +13,7 @@ from secretariat.features.dues.models import Allocation, Due, Invoice
 from secretariat.features.dues.queries.balance_sql import is_allocation_active, is_allocation_held
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.service.due_adjustment_and_collection import load_amount_and_paid
-from secretariat.features.dues.service.invoices import issue_credit_note
+from secretariat.features.dues.service.invoiced_dues import issue_credit_note
 from secretariat.features.dues.service.payments import reallocate
 
 

@@ -1,10 +1,9 @@
-"""Define the letter template types of dues (calls, reminders, receipts, invoices) and their merge fields."""
+"""Define the letter template types of dues (calls, reminders, receipts) and their merge fields."""
 
 from __future__ import annotations
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST
-from secretariat.features.dues.rules.invoice_tax import CREDIT_NOTE, INVOICE
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
@@ -39,7 +38,7 @@ _DUES_FIELDS = {
         if_not=N_("nothing was paid yet"),
     ),
 }
-_OWED_FIELDS = _DUES_FIELDS | {
+OWED_FIELDS = _DUES_FIELDS | {
     "dues_title": MergeField(label=N_("Title of the dues"), is_personal=True),
     "owed": MergeField(
         label=N_("Amount owed"),
@@ -49,7 +48,7 @@ _OWED_FIELDS = _DUES_FIELDS | {
     ),
     "due_on": MergeField(label=N_("Due date"), is_personal=True),
 }
-_OVERDUE_FIELDS = _OWED_FIELDS | {
+_OVERDUE_FIELDS = OWED_FIELDS | {
     "bounced": MergeField(
         label=N_("Payment that came back unpaid"),
         is_personal=True,
@@ -72,18 +71,12 @@ COUPON = Placeholder(mark="[coupon]", label=N_("Coupon for the headcount"), orig
 PAYMENTS = Placeholder(
     mark="[paiements]", label=N_("Payments received"), origin=N_("one line a payment, and the total")
 )
-PARTIES = Placeholder(
-    mark="[émetteur et client]", label=N_("Who invoices whom"), origin=N_("as on the day of the invoice")
-)
-INVOICE_LINES = Placeholder(
-    mark="[détail de la facture]", label=N_("What is invoiced"), origin=N_("as on the day of the invoice")
-)
 
 DUES_CALL = TemplateType(
     name=CALL,
     label=N_("Call for dues"),
     fields=add_common_fields(
-        _OWED_FIELDS
+        OWED_FIELDS
         | {
             "year": _YEAR,
             "called": _CALLED,
@@ -119,7 +112,7 @@ DUES_CORRECTION = TemplateType(
     name=CORRECTION,
     label=N_("Corrected call"),
     fields=add_common_fields(
-        _OWED_FIELDS
+        OWED_FIELDS
         | _HEADCOUNT_FIELDS
         | {
             "called": _CALLED,
@@ -181,7 +174,7 @@ RECEIPT = TemplateType(
         | {
             "payments": MergeField(label=N_("Payments received"), is_personal=True),
             "credit": _CREDIT,
-            "owed": _OWED_FIELDS["owed"],
+            "owed": OWED_FIELDS["owed"],
         },
         MergeFieldOrigin.DUES,
     ),
@@ -199,52 +192,4 @@ CERTIFICATE = TemplateType(
         },
         MergeFieldOrigin.DUES,
     ),
-)
-_INVOICE_FIELDS = {
-    "invoice": MergeField(label=N_("Number of the invoice or credit note"), is_personal=True),
-    "invoice_total": MergeField(label=N_("Total with tax"), is_personal=True),
-}
-DUES_INVOICE = TemplateType(
-    name=INVOICE,
-    label=N_("Invoice"),
-    fields=add_common_fields(
-        _INVOICE_FIELDS
-        | {name: _OWED_FIELDS[name] for name in ("received", "owed")}
-        | {
-            "pay_by": MergeField(
-                label=N_("Day by which to pay"),
-                is_personal=True,
-                if_so=N_("there is time to pay"),
-                if_not=N_("it is to be paid at once"),
-            ),
-            "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
-        },
-        MergeFieldOrigin.DUES,
-    ),
-    placeholders=(PARTIES, INVOICE_LINES, PAYMENT_INSTRUCTIONS),
-)
-DUES_CREDIT_NOTE = TemplateType(
-    name=CREDIT_NOTE,
-    label=N_("Credit note"),
-    fields=add_common_fields(
-        _INVOICE_FIELDS
-        | {
-            "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
-            "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
-        },
-        MergeFieldOrigin.DUES,
-    ),
-    placeholders=(PARTIES, INVOICE_LINES),
-    required_fields=(("cancelled_invoice",),),
-)
-TEMPLATES = (
-    DUES_CALL,
-    HEADCOUNT_REQUEST,
-    DUES_CORRECTION,
-    DUES_REMINDER,
-    FORMAL_NOTICE,
-    RECEIPT,
-    CERTIFICATE,
-    DUES_INVOICE,
-    DUES_CREDIT_NOTE,
 )

@@ -47,8 +47,8 @@ class CampaignCard(CardPanel):
         self._campaign_detail: CampaignDetail | None = None
         self._letters_route: Route | None = None
         self._tally, self._has_headcounts = HeadcountTally(), False
-        self.invoice_actions: Callable[[], Sequence[tuple[str, Callable[[], object]]]] = tuple
-        """Callback returning the invoice menu actions for the listed dues."""
+        self.extra_actions: Callable[[], Sequence[tuple[str, Callable[[], object]]]] = tuple
+        """Callback returning the menu actions of other features for the listed dues."""
         self.title = label("", "title")
         self.pill = Pill()
         self.years = icon_button("down", _("Another year"), on=self._show_years, compact=True)
@@ -175,7 +175,7 @@ class CampaignCard(CardPanel):
                 (_("Certificates of membership and payment"), SendDuesCertificatesRoute(campaign.year)),
             ):
                 menu.addAction(text).triggered.connect(lambda _checked=False, to=route: self.route_requested.emit(to))
-            for text, call in self.invoice_actions():
+            for text, call in self.extra_actions():
                 menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         if campaign is not None and campaign.is_open:
             menu.addSeparator()

@@ -14,7 +14,6 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.routes import MemberRoute, MembersRoute, NewPaymentRoute, SendRemindersRoute
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows import CampaignDetail, DueRow
-from secretariat.features.dues.rows.invoices import InvoiceBook
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_controller import CampaignController
@@ -22,8 +21,8 @@ from secretariat.features.dues.ui.campaign_summary_card import CampaignCard
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, build_due_columns, format_due_totals
 from secretariat.features.dues.ui.due_and_payment_side_forms import build_adjust_due_form, build_cancel_due_form
 from secretariat.features.dues.ui.due_menu import build_due_actions, submit_due_command
-from secretariat.features.dues.ui.issue_send_cancel_invoices import DueMenuAction, build_invoice_actions
 from secretariat.features.dues.ui.payment_controller import PaymentPanelController
+from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.treasurer_todo_list import build_campaign_tasks, is_promised
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
@@ -79,10 +78,9 @@ class CampaignView(QWidget):
         self._draft_job: Job | None = None
         self.live = LiveQuery(self, context)
         self.live.find_incremental_query = self._get_partial_reload
-        self._invoices: InvoiceBook | None = None
-        self._invoices_query = LiveQuery(
-            self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices")
-        )
+        self._extra_menus = [
+            build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
+        ]
         self._headcounts_query = LiveQuery(
             self, context, lambda app: app.dues.headcount_tally(), self.card.show_headcounts
         )
@@ -120,7 +118,7 @@ class CampaignView(QWidget):
         card.mark_sent_requested.connect(self.year_actions.mark_sent)
         card.year_chosen.connect(self.show_year)
         card.route_requested.connect(self._context.go_to)
-        card.invoice_actions = lambda: self._build_invoice_actions(self.list.model.shown_rows())
+        card.extra_actions = lambda: self._build_extra_actions(self.list.model.shown_rows())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Make the summary card compact in a short window."""
@@ -284,12 +282,15 @@ class CampaignView(QWidget):
         self.list.table.setFocus()
 
     def _open_form(self, form: SideForm) -> None:
+        self._show_form(form)
+        form.recorded.connect(partial(submit_due_command, self._context, form))
+
+    def _show_form(self, form: SideForm) -> None:
         if self._selection_timer.isActive():  # if it fired later, the timer would replace the form
             self._selection_timer.stop()
             self._on_selection_settled()
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
-        form.recorded.connect(partial(submit_due_command, self._context, form))
 
     def _leave_form(self) -> None:
         self._split.show_record()
@@ -318,14 +319,13 @@ class CampaignView(QWidget):
             if row.standing is DuesStatus.LATE:
                 late = tuple({due.party_id: None for due in rows if due.standing is DuesStatus.LATE})
                 actions.insert(-1, (pgettext("dues", "Remind"), lambda: self._context.go_to(SendRemindersRoute(late))))
-        actions[-1:-1] = self._build_invoice_actions(rows)
+        actions[-1:-1] = self._build_extra_actions(rows)
         for text, call in actions:
             menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         return menu
 
-    def _build_invoice_actions(self, rows: Sequence[DueRow]) -> list[DueMenuAction]:
-        book = self._invoices
-        return build_invoice_actions(self, rows, book, self._context, self._open_form) if book is not None else []
+    def _build_extra_actions(self, rows: Sequence[DueRow]) -> list[DueMenuAction]:
+        return [action for build_actions in self._extra_menus for action in build_actions(rows)]
 
     def _cancel_rows(self, rows: object) -> None:
         chosen = [row for row in rows if not row.is_cancelled] if isinstance(rows, (tuple, list)) else []

@@ -19,7 +19,6 @@ from secretariat.core.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rows.debt_collection import CollectionStatus, DebtRow, DebtsDetail
-from secretariat.features.dues.rows.invoices import InvoiceBook
 from secretariat.features.dues.rules.reminder_schedule import ReminderLevel
 from secretariat.features.dues.ui.debt_columns import build_debt_columns, format_debt_totals
 from secretariat.features.dues.ui.debtor_inspector import DebtorInspector
@@ -31,8 +30,8 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_follow_up_form,
 )
 from secretariat.features.dues.ui.due_menu import build_due_actions, submit_due_command
-from secretariat.features.dues.ui.issue_send_cancel_invoices import build_invoice_actions
 from secretariat.features.dues.ui.payment_controller import PaymentPanelController
+from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
@@ -80,8 +79,9 @@ class DebtsView(QWidget):
         self.setLayout(column(self._split, spacing=0))
         self._selection_timer = make_debounce_timer(self, _SELECTION_DELAY_MS, self._on_selection_settled)
         self.live = LiveQuery(self, context)
-        self._invoices: InvoiceBook | None = None
-        LiveQuery(self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices"))
+        self._extra_menus = [
+            build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
+        ]
         self._connect()
         self.list.select_filter("all")
         self.live.set_query(lambda app: app.dues.debts_detail(), self._show_detail, on_refused=self._show_load_error)
@@ -215,11 +215,14 @@ class DebtsView(QWidget):
         self.list.table.setFocus()
 
     def _open_form(self, form: SideForm) -> None:
+        self._show_form(form)
+        form.recorded.connect(partial(submit_due_command, self._context, form))
+
+    def _show_form(self, form: SideForm) -> None:
         self._selection_timer.stop()
         self._update_inspector()
         self._split.open_form(form)
         form.closed.connect(self._back_to_list)
-        form.recorded.connect(partial(submit_due_command, self._context, form))
 
     # User actions
 
@@ -281,8 +284,8 @@ class DebtsView(QWidget):
             actions = build_due_actions(
                 due, self.column_context.currency, self.column_context.today, self._context, self._open_form
             )
-            if self._invoices is not None and self.inspector.pay.isEnabled():
-                actions += build_invoice_actions(self, [due], self._invoices, self._context, self._open_form)
+            if self.inspector.pay.isEnabled():
+                actions += (action for build_actions in self._extra_menus for action in build_actions([due]))
             for text, call in actions:
                 due_menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(row.id)))

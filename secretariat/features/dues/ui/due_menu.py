@@ -8,16 +8,7 @@ from functools import partial
 from typing import Any
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import SendInvoicesRoute
-from secretariat.features.dues.commands import (
-    AdjustDue,
-    AgreeInstalments,
-    CancelDue,
-    CreditInvoice,
-    IssueInvoices,
-    RecordDebtorNote,
-    SetDueFollowUp,
-)
+from secretariat.features.dues.commands import AdjustDue, AgreeInstalments, CancelDue, RecordDebtorNote, SetDueFollowUp
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
@@ -25,7 +16,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_follow_up_form,
     build_instalments_form,
 )
-from secretariat.features.dues.ui.issue_send_cancel_invoices import DueMenuAction
+from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SideForm
@@ -55,26 +46,22 @@ def build_due_actions(
 
 
 def submit_due_command(context: UiContext, form: SideForm, command: object) -> None:
-    """Execute a side form's dues command, then close the form or show the error.
-
-    Newly issued invoices are opened for sending.
-    """
+    """Execute a side form's dues command, then close the form or show the error."""
     dues = context.opened.dues
-    handlers: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
+    handlers: dict[type, Callable[[Any], None]] = {
         AdjustDue: dues.adjust_due,
         CancelDue: dues.cancel_due,
         SetDueFollowUp: dues.set_due_follow_up,
         AgreeInstalments: dues.agree_instalments,
-        IssueInvoices: dues.issue_invoices,
         RecordDebtorNote: dues.record_debtor_note,
-        CreditInvoice: lambda request: (dues.credit_invoice(request),),
     }
 
-    def on_done(invoice_ids: tuple[int, ...] | None) -> None:
-        form.discard()
-        if invoice_ids:
-            context.go_to(SendInvoicesRoute(invoice_ids))
-
     submit_form_command(
-        context, form.form, command, handlers[type(command)], on_done=on_done, on_refused=form.show_error, owner=form
+        context,
+        form.form,
+        command,
+        handlers[type(command)],
+        on_done=lambda _result: form.discard(),
+        on_refused=form.show_error,
+        owner=form,
     )

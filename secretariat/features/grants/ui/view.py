@@ -13,8 +13,9 @@ from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.core.routes import GrantsRoute, MemberRoute, NewGrantRoute, Route
+from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.grants.rows import GrantBankLine, GrantExpenseRow, GrantRow, GrantsOverview, GrantStepRow
 from secretariat.features.grants.rows.dossier import GrantDossier
 from secretariat.features.grants.rules import PAYMENT_STEPS, GrantStatus, GrantStepKind

@@ -26,7 +26,6 @@ from secretariat.core.routes import (
     MeetingStep,
     MemberDuesRoute,
     PaymentRoute,
-    SendInvoicesRoute,
     UnmergeRoute,
 )
 from secretariat.core.text_normalization import collapse_spaces
@@ -35,7 +34,6 @@ from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.rules.officer_titles import format_mandate_title
-from secretariat.features.dues.models import Invoice
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.registration_balances import load_party_registration_balances
@@ -43,6 +41,7 @@ from secretariat.features.events.rows.registration_balances import group_ticket_
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
 from secretariat.features.member_directory.rows import (
     RECORD_NOTES_KEY,
     GatheringKind,
@@ -62,14 +61,14 @@ def load_member_journal(
     session: Session, member: MemberOverview, on: date, zone: ZoneInfo, currency: str
 ) -> tuple[MemberTimelineEntry, ...]:
     """Load a member's activity up to a date, newest first and undated lines last."""
-    party_id = member.detail.id
+    party_id, loaders = member.detail.id, TIMELINE_ENTRIES.enabled(load_enabled_features(session))
     lines = (
         *_iter_note_lines(notes.load_party_notes(session, party_id), notes.load_party_files(session, party_id), zone),
         *_iter_done_task_lines(session, party_id, zone),
         *_iter_message_lines(member, zone),
         *_iter_payment_lines(session, party_id, currency),
         *_iter_ticket_payment_lines(session, party_id, currency),
-        *_iter_invoice_lines(session, party_id, currency),
+        *(entry for load in loaders for entry in load(session, party_id, currency)),
         *_iter_due_lines(member, currency),
         *_iter_attendance_lines(member, on, zone),
         *_iter_mandate_lines(session, party_id),
@@ -249,21 +248,6 @@ def _iter_ticket_payment_lines(session: Session, party_id: int, currency: str) -
             ),
             paid.on,
             route=EventRoute(registrations[0].event_id),
-        )
-
-
-def _iter_invoice_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
-    for invoice in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
-        title = _("Credit note {number}") if invoice.cancels_id else _("Invoice {number}")
-        yield MemberTimelineEntry(
-            f"invoice:{invoice.id}",
-            MemberTimelineTopic.MONEY,
-            "euro",
-            "ok",
-            title.format(number=invoice.number),
-            _join_parts(format_money(invoice.net + invoice.tax, currency), invoice.reason),
-            invoice.issued_on,
-            route=SendInvoicesRoute((invoice.id,)),
         )
 
 

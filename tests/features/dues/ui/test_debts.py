@@ -12,14 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import LateDuesRoute, PaymentsRoute
-from secretariat.features.dues.commands import (
-    CallDues,
-    CancelDue,
-    CancelPayment,
-    IssueInvoices,
-    RecordPayment,
-    SetDueFollowUp,
-)
+from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.features.dues.rows.debt_collection import CollectionStatus
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation
@@ -27,6 +20,8 @@ from secretariat.features.dues.rules.reminder_schedule import ReminderHold, Remi
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.composer.page import MailComposerPage
@@ -300,7 +295,9 @@ def test_payments_are_totalled_by_year(opened: MainWindow, hands: SimulatedUser)
 
 def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow, hands: SimulatedUser) -> None:
     row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
-    get_app(opened).dues.issue_invoices(IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation))))
+    get_app(opened).service(InvoicesService).issue_invoices(
+        IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation)))
+    )
     hands.wait()
     next(action for action in view.build_row_menu(row).actions() if action.text().startswith("Imprimer FAC")).trigger()
     hands.wait(500)

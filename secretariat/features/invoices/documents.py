@@ -13,7 +13,8 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.features.dues.documents import build_payment_instructions
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.invoices import InvoiceRow
-from secretariat.features.dues.text.letter_template_types import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
+from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
+from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
 from secretariat.features.mail.correspondence import LETTER, LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder

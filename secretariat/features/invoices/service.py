@@ -2,40 +2,62 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from collections.abc import Collection, Iterator
+from dataclasses import asdict, replace
 from datetime import date
+from pathlib import Path
 from typing import Any
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
-from secretariat.db.change_journal import RowChange
-from secretariat.db.undo import NothingToUndoError
+from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.association.queries import add_switch_hint, load_association_detail, load_today
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_territory,
+)
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import CreditInvoice, IssueInvoices
-from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.models import Campaign, Due, Invoice
+from secretariat.features.dues.queries.invoices import load_invoice_rows
+from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import ZERO, DueLineKind
-from secretariat.features.dues.rules.invoice_tax import Taxation, TaxMismatchError, compute_net_amounts
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.service.invoiced_dues import (
+    INVOICES_COUNTER,
+    InvoiceImmutableError,
+    issue_credit_note,
+    take_invoice_number,
+)
 from secretariat.features.dues.text import format_due_period
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.documents import InvoiceLetters
+from secretariat.features.invoices.routes import SendInvoicesRoute
+from secretariat.features.invoices.rows import InvoiceBook, ListedInvoice
+from secretariat.features.invoices.rules import TaxMismatchError, compute_net_amounts
+from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
+from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
+from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import PartyKind
 from secretariat.formats.facturx_xml_writer import FacturXParty
 
-INVOICES_COUNTER = "dues.credit_invoices"
 _LINE_LABELS = {
     DueLineKind.ENTRY_FEE: N_("Entry fee"),
     DueLineKind.COMPLEMENT: N_("Complement"),
@@ -43,18 +65,37 @@ _LINE_LABELS = {
 }
 
 
-class InvoiceImmutableError(UserError):
-    """Raised when an action would change an invoiced due, or credit an invoice that is not active."""
-
-
 class CannotInvoiceError(UserError):
     """Raised when mandatory invoice data is missing or there is nothing to invoice."""
 
 
-class InvoiceActions(BaseService):
-    """Issue invoices and credit notes."""
+def load_invoice_book(session: Session) -> InvoiceBook:
+    """Load all invoices and credit notes, with the tax territory and the currency."""
+    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
+    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    return InvoiceBook(
+        unaddressed=frozenset(unaddressed),
+        rows=load_invoice_rows(session),
+        territory=load_territory(session),
+        currency=load_currency(session).code,
+    )
 
-    invoices = query_method(queries.load_invoice_book)
+
+class InvoicesService(LetterServiceBase):
+    """Issue invoices and credit notes, and prepare their letters."""
+
+    invoices = query_method(load_invoice_book)
+
+    def listed_invoices(self) -> tuple[ListedInvoice, ...]:
+        """Return the invoices and credit notes with the present state of their dues, latest first."""
+        with self._store.read() as unit:
+            session, code = unit.session, load_currency(unit.session).code
+            is_invoiced = Due.id.in_(select(Invoice.due_id).correlate(None))
+            dues = {due.id: due for due in queries.load_due_rows(session, self._today(unit), is_invoiced)}
+            return tuple(
+                ListedInvoice(id=row.id, invoice=row, due=dues[row.due_id], currency=code)
+                for row in reversed(load_invoice_rows(session))
+            )
 
     def issue_invoices(self, command: IssueInvoices) -> tuple[int, ...]:
         """Issue an invoice dated today for each due, all or none, and return the invoice ids.
@@ -68,9 +109,7 @@ class InvoiceActions(BaseService):
             _check_seller(association, command.taxation)
             session.execute(select(Due.id).where(Due.id.in_(command.due_ids)).with_for_update())
             existing = {
-                row.due_id: row.id
-                for row in queries.load_invoice_rows(session, due_ids=command.due_ids)
-                if row.is_active
+                row.due_id: row.id for row in load_invoice_rows(session, due_ids=command.due_ids) if row.is_active
             }
             uninvoiced = Due.id.in_(set(command.due_ids) - existing.keys())
             dues = queries.load_due_rows(session, today, uninvoiced, order_by=(Due.reference,))
@@ -92,7 +131,7 @@ class InvoiceActions(BaseService):
         """
         with self._store.write(N_("Credit note issued")) as unit:
             invoice = unit.load(Invoice, command.id)
-            if not queries.load_invoice_rows(unit.session, (invoice.id,))[0].is_active:
+            if not load_invoice_rows(unit.session, (invoice.id,))[0].is_active:
                 raise InvoiceImmutableError(
                     N_("{number} is cancelled already, or is itself a credit note."), number=invoice.number
                 )
@@ -101,33 +140,69 @@ class InvoiceActions(BaseService):
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
 
+    def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
+        """Prepare the letters for invoices or credit notes, keeping the latest per member.
 
-def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo invoices by credit notes; being numbered, they are never deleted."""
-    active_ids = [row.id for row in queries.load_invoice_rows(unit.session, values["ids"]) if row.is_active]
-    if not active_ids:
-        raise NothingToUndoError(N_("This invoice was cancelled already."))
-    reason, today = _("Issued by mistake"), load_today(unit)
-    notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
-    unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
-
-
-def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    """Reject an undo or redo that would delete or recreate an invoice or credit note."""
-    if any(change.table == Invoice.__tablename__ and change.operation != "update" for change in changes):
-        raise NothingToUndoError(N_("A credit note is never erased: issue the invoice anew."))
-
-
-def check_not_invoiced(unit: WriteUnit, due: Due) -> None:
-    """Raise ``InvoiceImmutableError`` if the due has an active invoice, which freezes its amount."""
-    for row in queries.load_invoice_rows(unit.session, due_ids=(due.id,)):
-        if row.is_active:
-            error = InvoiceImmutableError(
-                N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
-                reference=due.reference,
-                number=row.number,
+        Fails if none of the ids exists.
+        """
+        with self._store.read() as unit:
+            session = unit.session
+            if not (rows := load_invoice_rows(session, invoice_ids)):
+                raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+            last = rows[-1]
+            kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
+            by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
+            people = sorted(
+                load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party).values(),
+                key=lambda person: person.sort_key,
             )
-            raise add_switch_hint(unit.session, "invoices", error)
+            currency, on = load_currency(session), self._today(unit)
+            sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
+            previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
+            dues = queries.load_due_rows(session, on, Due.id.in_([row.due_id for row in by_party.values()]))
+
+            def to_addressee(reader: MemberAddressee) -> Addressee:
+                row = by_party[reader.party_id]
+                recipient = build_addressee(
+                    reader, format_money(row.total, currency), find_already_sent_reason(previous, reader)
+                )
+                return recipient if row.cancelled_by else replace(recipient, document_number=row.number)
+
+            return InvoiceLetters(
+                **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
+                title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
+                about_table=Campaign.__tablename__,
+                about_id=unit.get(Due, last.due_id).campaign_id,
+                detail_title=_("Total"),
+                invoices=by_party,
+                dues={due.party_id: due for due in dues},
+                addressees=tuple(map(to_addressee, people)),
+            )
+
+    def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
+        """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
+
+        ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Fails if the
+        invoice does not exist.
+        """
+        letters = self.prepare_invoices((invoice_id,))
+        ((party_id, invoice),) = letters.invoices.items()
+        if not (is_updated or invoice.cancelled_by):
+            with self._store.read() as unit:
+                message = load_messages_by_document(unit.session, (invoice.number,), self._today(unit)).get(
+                    invoice.number
+                )
+                sent = load_personal_document(unit.session, message.id) if message else None
+            if sent is not None:
+                with write_atomically(target) as file:
+                    file.write_bytes(sent.content)
+                return
+            if invoice.received is not None:
+                due_at_issue = replace(
+                    letters.dues[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
+                )
+                letters = replace(letters, dues={party_id: due_at_issue})
+        letters.write_pages(target, letters.addressees, (), progress)
 
 
 def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:
@@ -176,7 +251,7 @@ def _issue_invoice(
     unit.touch(unit.get(Due, due.id))  # prevents undoing earlier changes to the due
     return unit.add(
         Invoice(
-            number=_take_number(unit, "FAC", today),
+            number=take_invoice_number(unit, "FAC", today),
             due_id=due.id,
             party_id=due.party_id,
             issued_on=today,
@@ -188,16 +263,6 @@ def _issue_invoice(
             particulars=particulars,
         )
     )
-
-
-def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
-    """Create the year's next credit note, which cancels an active invoice in full."""
-    overrides = {"number": _take_number(unit, "AV", today), "issued_on": today, "due_on": today, "reason": reason}
-    return unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
-
-
-def _take_number(unit: WriteUnit, series: str, today: date) -> str:
-    return f"{series}-{today.year}-{unit.take_number(f'{series}-{today.year}'):04d}"
 
 
 def _build_party_lines(association: AssociationDetail, taxation: Taxation, party: Party) -> list[list[str]]:
@@ -239,3 +304,19 @@ def _format_registration_numbers(siret: str, ridet: str, vat: str) -> list[str]:
         (_("VAT number"), vat, str),
     )
     return [f"{label}{locale_formatting.NO_BREAK}{formatter(value)}" for label, value, formatter in numbers if value]
+
+
+def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
+    """Yield a member's invoices and credit notes as entries of their activity."""
+    for invoice in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
+        title = _("Credit note {number}") if invoice.cancels_id else _("Invoice {number}")
+        yield MemberTimelineEntry(
+            f"invoice:{invoice.id}",
+            MemberTimelineTopic.MONEY,
+            "euro",
+            "ok",
+            title.format(number=invoice.number),
+            " · ".join(filter(None, (format_money(invoice.net + invoice.tax, currency), invoice.reason))),
+            invoice.issued_on,
+            route=SendInvoicesRoute((invoice.id,)),
+        )

@@ -1,0 +1,18 @@
+"""Define the routes to the grants page."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.routes import DuesRoute
+
+
+@dataclass(frozen=True)
+class GrantsRoute(DuesRoute):
+    """Open the grants page (« Subventions »), optionally at one grant."""
+
+    subsidy_id: int | None = None
+
+
+class NewGrantRoute(GrantsRoute):
+    """Open the form for a new grant application."""

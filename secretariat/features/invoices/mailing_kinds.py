@@ -1,0 +1,36 @@
+"""Declare the letters of invoices and credit notes: their samples, and the checks made when they are sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import TYPE_CHECKING
+
+from secretariat.core.i18n import N_
+from secretariat.features.dues.mailing_kinds import find_dues_field_route
+from secretariat.features.dues.queries.letter_recipients_and_staleness import has_cancelled_invoice, has_debt_changed
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
+from secretariat.features.mail.composer_hookspecs import LetterTemplate
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.text.template_engine import TemplateType
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    service = app.service(InvoicesService)
+    latest = {bool(row.cancels): row.id for row in service.invoices().rows}
+    yield from (service.prepare_invoices([invoice_id]) for invoice_id in latest.values())
+
+
+_declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)
+KINDS = (
+    _declare(
+        template=DUES_INVOICE,
+        stale_checks={has_cancelled_invoice: StaleReason.OWED, has_debt_changed: StaleReason.OWED},
+    ),
+    _declare(template=DUES_CREDIT_NOTE),
+)

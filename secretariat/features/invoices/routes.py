@@ -1,0 +1,22 @@
+"""Define the routes to the list of invoices and to their mailing."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.routes import ComposerRoute, DuesRoute
+
+
+@dataclass(frozen=True)
+class SendInvoicesRoute(ComposerRoute):
+    """Compose the mailing of issued invoices or credit notes."""
+
+    invoice_ids: tuple[int, ...]
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.invoice_ids
+
+
+class InvoicesRoute(DuesRoute):
+    """List the invoices and credit notes."""

@@ -1,0 +1,61 @@
+"""Split dues into net amounts and tax (TV-COT-03), compute late penalties, and warn about undeliverable invoices."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from decimal import Decimal
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import Currency, round_half_up
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rules import ZERO, compute_vat
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.rows import InvoiceBook
+
+RECOVERY_FEE = Decimal(40)
+"""Flat fee in euros that a business owes per invoice paid late (C. com. D.441-5)."""
+
+
+def compute_late_penalty(owed: Decimal, rate: Decimal, days: int, currency: Currency) -> Decimal:
+    """Compute late-payment interest on an amount with tax, at a yearly percentage ``rate`` (TV-COT-04)."""
+    return round_half_up(owed * rate * max(days, 0) / 36_500, currency)
+
+
+class TaxMismatchError(UserError):
+    """Raised when tax was added to a due but the chosen tax regime has no rate."""
+
+
+def compute_net_amounts(
+    amounts: Sequence[Decimal], added_tax: Decimal, taxation: Taxation, currency: Currency
+) -> tuple[Decimal, ...]:
+    """Compute the invoice lines of a due without tax, so that with tax they equal the amount owed.
+
+    Unless exactly this tax was added to the due, the amount owed is treated as tax-inclusive; the first line absorbs
+    rounding differences. Raises ``TaxMismatchError``.
+    """
+    if added_tax and not taxation.rate:
+        raise TaxMismatchError(N_("Tax was added to this due: choose its rate."))
+    if added_tax and compute_vat(sum(amounts, ZERO), taxation.rate, currency) == added_tax:
+        return tuple(amounts)
+    gross = (sum(amounts, added_tax), *amounts[1:])
+    total, *others = (round_half_up(amount * 100 / (100 + taxation.rate), currency) for amount in gross)
+    return (total - sum(others, ZERO), *others)
+
+
+_MAX_NAMES = 3
+
+
+def format_undeliverable_invoice_warning(dues: Iterable[DueRow], book: InvoiceBook, taxation: Taxation) -> str:
+    """Format a warning naming the members who lack the SIRET or e-mail for an electronic invoice.
+
+    Empty if there are none or if no VAT is charged.
+    """
+    names = [due.name for due in dues if due.party_id in book.unaddressed]
+    if not (taxation.is_vat and names):
+        return ""
+    return _(
+        "The SIRET is missing (for a person, the e-mail): {names}. Without it the invoice can be printed or e-mailed, "
+        "but no platform can deliver it.",
+        names=", ".join(names[:_MAX_NAMES]) + "…" * (len(names) > _MAX_NAMES),
+    )

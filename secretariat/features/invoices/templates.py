@@ -1,0 +1,52 @@
+"""Define the letter templates of invoices and credit notes, and their merge fields."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_
+from secretariat.features.dues.text.letter_template_types import OWED_FIELDS, PAYMENT_INSTRUCTIONS
+from secretariat.features.mail.text.merge_fields import add_common_fields
+from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+
+PARTIES = Placeholder(
+    mark="[émetteur et client]", label=N_("Who invoices whom"), origin=N_("as on the day of the invoice")
+)
+INVOICE_LINES = Placeholder(
+    mark="[détail de la facture]", label=N_("What is invoiced"), origin=N_("as on the day of the invoice")
+)
+_INVOICE_FIELDS = {
+    "invoice": MergeField(label=N_("Number of the invoice or credit note"), is_personal=True),
+    "invoice_total": MergeField(label=N_("Total with tax"), is_personal=True),
+}
+DUES_INVOICE = TemplateType(
+    name="invoice",
+    label=N_("Invoice"),
+    fields=add_common_fields(
+        _INVOICE_FIELDS
+        | {name: OWED_FIELDS[name] for name in ("received", "owed")}
+        | {
+            "pay_by": MergeField(
+                label=N_("Day by which to pay"),
+                is_personal=True,
+                if_so=N_("there is time to pay"),
+                if_not=N_("it is to be paid at once"),
+            ),
+            "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PARTIES, INVOICE_LINES, PAYMENT_INSTRUCTIONS),
+)
+DUES_CREDIT_NOTE = TemplateType(
+    name="credit_note",
+    label=N_("Credit note"),
+    fields=add_common_fields(
+        _INVOICE_FIELDS
+        | {
+            "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
+            "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PARTIES, INVOICE_LINES),
+    required_fields=(("cancelled_invoice",),),
+)

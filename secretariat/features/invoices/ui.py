@@ -1,0 +1,280 @@
+"""Show the list of invoices, and the menu actions and forms that issue, send and cancel them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.routes import MemberRoute
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.invoices import InvoiceRow
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.routes import SendInvoicesRoute
+from secretariat.features.invoices.rows import InvoiceBook, ListedInvoice
+from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.ui.actions import submit_form_command
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.context import UiContext
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.list_page import ListPage
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+C = TypeVar("C")
+
+
+class InvoicesPage(ListPage[ListedInvoice]):
+    """List the invoices and credit notes. They are issued from the dues, and never edited or deleted."""
+
+    title = N_("Invoices")
+    search_hint = N_("Member or reference")
+    empty_icon = "file"
+    empty_title = N_("No invoice")
+    empty_hint = N_("To issue an invoice, right-click a due in “Dues”.")
+
+    def load(self, app: Application) -> Sequence[ListedInvoice]:
+        return app.service(InvoicesService).listed_invoices()
+
+    def add_columns(self, columns: Columns[ListedInvoice]) -> None:
+        columns.add_text("number", _("N°"), lambda row: row.invoice.number, width=136, is_brief=True)
+        columns.add_date("issued_on", _("Date"), lambda row: row.invoice.issued_on)
+        columns.add_name("name", _("Member"), lambda row: row.invoice.name)
+        columns.add_text("reference", _("Reference"), lambda row: row.due.reference, width=136, kind="muted")
+        columns.add_number("total", _("Total"), lambda row: row.signed_total, _format_total, width=120)
+        columns.add_status("state", pgettext("dues", "State"), _get_status, width=130)
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[ListedInvoice], bool]]]:
+        return [
+            ("open", pgettext("dues", "To collect"), lambda row: row.invoice.is_active and row.due.balance > 0),
+            ("credit_notes", _("Credit notes"), lambda row: bool(row.invoice.cancels)),
+        ]
+
+    def format_footer(self, rows: Sequence[ListedInvoice]) -> str:
+        count = super().format_footer(rows)
+        total = sum((row.signed_total for row in rows), ZERO)
+        return f"{count} · {format_money(total, rows[0].currency)}" if rows else count
+
+    def summarize(self, row: ListedInvoice) -> RecordSummary:
+        invoice = row.invoice
+        return RecordSummary(
+            invoice.number,
+            (invoice.name, format_short_date(invoice.issued_on)),
+            {
+                _("What is invoiced"): "\n".join(text for text, _amount in invoice.lines),
+                _("Total"): f"{_format_total(row)} · {_(invoice.taxation.label)}",
+                _("Member’s order number"): invoice.order_reference,
+                _("Invoice that is cancelled"): invoice.cancels,
+                _("Reason of the credit note"): invoice.reason,
+                _("Credit note"): invoice.cancelled_by,
+            },
+            _get_status(row),
+        )
+
+    def list_actions(self, row: ListedInvoice) -> list[MenuItem]:
+        context, invoice = self.context, row.invoice
+        print_copy = partial(_print_invoice, self, context, invoice)
+        actions: list[MenuItem] = [
+            (_("Send"), partial(_send_invoices, context, (row.id,)), self.can_write),
+            (_("Print…"), print_copy, True),
+        ]
+        if invoice.is_active and row.due.paid:
+            title = _("Print {number} with what was paid…", number=invoice.number)
+            actions.append((title, partial(print_copy, is_updated=True), True))
+        if invoice.is_active:
+            actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.can_write))
+        return [*actions, (_("Open the member"), partial(context.go_to, MemberRoute(row.due.party_id)), True)]
+
+    def _cancel(self, row: ListedInvoice) -> None:
+        self.pane.show_form(
+            build_credit_note_form(row.invoice, row.currency, self.context.drafts),
+            self.context.opened.service(InvoicesService).credit_invoice,
+            lambda note_id: _send_invoices(self.context, (note_id,)),
+        )
+
+
+def _format_total(row: ListedInvoice) -> str:
+    return format_money(row.signed_total, row.currency)
+
+
+def _get_status(row: ListedInvoice) -> PillSpec:
+    if row.invoice.cancels:
+        return PillSpec(text=_("Credit note"), tone="plum")
+    if row.invoice.cancelled_by:
+        return PillSpec(text=pgettext("invoice", "Cancelled"))
+    if row.due.balance > 0:
+        return PillSpec(text=pgettext("dues", "To collect"), tone="info", sign="wait")
+    return PillSpec(text=pgettext("invoice", "Paid"), tone="ok", sign="done")
+
+
+class InvoiceMenu:
+    """Add the actions on invoices to the menus of a view of dues. New invoices are opened for sending."""
+
+    def __init__(self, view: QWidget, context: UiContext, show_form: Callable[[SideForm], object]) -> None:
+        self._view, self._context, self._show_form = view, context, show_form
+        self._service = context.opened.service(InvoicesService)
+        self._book: InvoiceBook | None = None
+        LiveQuery(view, context, lambda app: app.service(InvoicesService).invoices(), partial(setattr, self, "_book"))
+
+    def build_actions(self, dues: Sequence[DueRow]) -> list[DueMenuAction]:
+        """Build the actions on some dues. For a single due, each invoice and credit note can be sent or printed."""
+        if (book := self._book) is None:
+            return []
+        context, due_ids = self._context, {due.id for due in dues}
+        documents = [row for row in book.rows if row.due_id in due_ids]
+        active = [row for row in documents if row.is_active]
+        invoiced = {row.due_id for row in active}
+        actions: list[DueMenuAction] = []
+        if uninvoiced := [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced]:
+            text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(uninvoiced))
+            actions.append((text, partial(self._issue, uninvoiced, book)))
+        if len(dues) > 1:
+            text = ngettext("Send or print the invoice", "Send or print {count} invoices", len(active))
+            send_all = partial(_send_invoices, context, tuple(row.id for row in active))
+            return [*actions, (text, send_all)] if active else actions
+        for row in documents:
+            print_copy = partial(_print_invoice, self._view, context, row)
+            actions.append((_("Send {number}", number=row.number), partial(_send_invoices, context, (row.id,))))
+            actions.append((_("Print {number}…", number=row.number), print_copy))
+            if row.is_active and dues[0].paid:
+                title = _("Print {number} with what was paid…", number=row.number)
+                actions.append((title, partial(print_copy, is_updated=True)))
+        title = _("Cancel the invoice by a credit note…")
+        return [*actions, *((title, partial(self._cancel, row, book.currency)) for row in active)]
+
+    def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
+        self._open(build_invoice_form(dues, book, self._context.drafts), self._service.issue_invoices)
+
+    def _cancel(self, invoice: InvoiceRow, currency_code: str) -> None:
+        form = build_credit_note_form(invoice, currency_code, self._context.drafts)
+
+        def issue_credit_note(command: CreditInvoice) -> tuple[int, ...]:
+            return (self._service.credit_invoice(command),)
+
+        self._open(form, issue_credit_note)
+
+    def _open(self, panel: SideForm, save: Callable[[C], tuple[int, ...]]) -> None:
+        context = self._context
+
+        def on_saved(invoice_ids: tuple[int, ...]) -> None:
+            panel.discard()
+            _send_invoices(context, invoice_ids)
+
+        self._show_form(panel)
+        panel.recorded.connect(
+            lambda command: submit_form_command(
+                context, panel.form, command, save, on_done=on_saved, on_refused=panel.show_error, owner=panel
+            )
+        )
+
+
+def _send_invoices(context: UiContext, invoice_ids: tuple[int, ...]) -> None:
+    context.go_to(SendInvoicesRoute(invoice_ids))
+
+
+def _print_invoice(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, is_updated: bool = False) -> None:
+    """Preview and print an invoice again, without marking it as sent."""
+    write = partial(context.opened.service(InvoicesService).write_invoice, invoice.id, is_updated=is_updated)
+    preview_print(
+        context,
+        owner,
+        write,
+        title=invoice.number,
+        file_name=f"{invoice.number}.pdf",
+        progress_title=_("Writing the messages"),
+    )
+
+
+def build_invoice_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: FormDrafts) -> SideForm:
+    """Build the form that issues invoices for dues, preselecting the tax of the last invoice."""
+    form = FormWidget()
+    taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
+    taxes.setCurrentIndex(taxes.findData(book.rows[-1].taxation) if book.rows else -1)
+    form.add(
+        "taxation",
+        _("VAT") if book.territory is Territory.METROPOLE else _("TGC"),
+        taxes,
+        required=True,
+        help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."),
+    )
+    if len(dues) == 1:
+        form.add("order_reference", _("Member’s order number"), QLineEdit(), help=_("If the member gave you one."))
+    form.add_widget(reform := label("", "small", wrap=True))
+    form.add_widget(warning := label("", "small", tone="warn", wrap=True))
+
+    def update_notices() -> None:
+        taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
+        reform.setText(_(taxation.e_invoicing_notice) if taxation else "")
+        warning.setText(format_undeliverable_invoice_warning(dues, book, taxation) if taxation else "")
+
+    taxes.currentIndexChanged.connect(lambda _index: update_notices())
+    update_notices()
+    total = format_money(sum((due.called for due in dues), ZERO), book.currency)
+    sentence = ngettext(
+        "{name}, {total}. The invoice gets its number now, and is never changed: only a credit note cancels it.",
+        "{count} dues, {total}. The invoices get their numbers now, and never change: only credit notes cancel them.",
+        len(dues),
+        name=dues[0].name,
+        total=total,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> IssueInvoices:
+        return IssueInvoices(due_ids=tuple(due.id for due in dues), **values)
+
+    verb = ngettext("Issue the invoice", "Issue the invoices", len(dues))
+    return SideForm(
+        _("Invoice") if len(dues) == 1 else _("Invoices"),
+        sentence,
+        form,
+        build_command,
+        verb=verb,
+        drafts=drafts,
+        draft_name=f"due-invoiced:{dues[0].id}:{len(dues)}",
+    )
+
+
+def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> SideForm:
+    """Build the form that cancels an invoice by a credit note."""
+    form = FormWidget()
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Printed on the credit note."))
+    total = format_money(invoice.total, currency_code)
+    sentence = _(
+        "{number}, {total} to {name}: the credit note cancels all of it. The due stays owed, and can be "
+        "changed or invoiced again.",
+        number=invoice.number,
+        total=total,
+        name=invoice.name,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> CreditInvoice:
+        return CreditInvoice(id=invoice.id, reason=values["reason"])
+
+    return SideForm(
+        _("Credit note"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Issue the credit note"),
+        drafts=drafts,
+        draft_name=f"invoice-credited:{invoice.id}",
+    )

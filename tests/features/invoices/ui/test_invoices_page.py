@@ -1,0 +1,53 @@
+"""The « Factures » sub-tab, and the menus of dues with and without invoices."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.core.routes import DuesRoute
+from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.routes import InvoicesRoute
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.invoices.ui import InvoicesPage
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.windows import settle
+
+
+@pytest.mark.smoke
+def test_an_invoice_is_cancelled_from_its_list(opened: MainWindow) -> None:
+    app = get_app(opened)
+    due = next(row for row in app.dues.campaign_detail().rows if row.called and not row.is_cancelled)
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+    opened.go_to(InvoicesRoute())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, InvoicesPage)
+    (row,) = page.rows
+    next(call for text, call, _is_possible in page.list_actions(row) if "avoir" in text)()
+    panel = page.pane.form()
+    assert panel is not None
+    panel.form.set_values({"reason": "Erreur d’adresse"})
+    panel.submit()
+    settle(opened)
+    assert [listed.signed_total for listed in app.service(InvoicesService).listed_invoices()] == [
+        -due.called,
+        due.called,
+    ]
+
+
+@pytest.mark.parametrize("is_enabled", [True, False])
+def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_enabled: bool) -> None:
+    get_app(opened).association.set_feature_enabled("invoices", is_enabled=is_enabled)
+    settle(opened)
+    opened.go_to(DuesRoute())
+    settle(opened)
+    view = opened.current_page().campaign  # type: ignore[attr-defined]
+    due = next(row for row in view.list.model.rows if row.called and not row.is_cancelled)
+    for texts in (
+        [action.text() for action in view.build_row_menu((due,)).actions()],
+        [action.text() for action in view.card.build_more_menu().actions()],
+        [column.title() for column in view.list.model.columns],
+    ):
+        assert any("facture" in text.lower() for text in texts) is is_enabled
