@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import ChartersRoute, GrantsRoute, Route, YearReportRoute
+from secretariat.core.routes import Route, YearReportRoute
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
