@@ -8,7 +8,11 @@ import os
 import sys
 from collections.abc import Callable, Sequence
 from importlib import import_module
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.core.progress import Progress
 
 
 def has_screen() -> bool:
@@ -70,11 +74,11 @@ def main(argv: Sequence[str] | None = None) -> int:
         has_screen=has_screen,
     )
     if outcome.open_target:
-        return _open_window(outcome.open_target)
+        return _open_window(outcome.open_target, outcome.fill_target)
     return outcome.code
 
 
-def _open_window(target: str | None) -> int:
+def _open_window(target: str | None, fill: Callable[[Application, Progress], None] | None = None) -> int:
     from secretariat.core.i18n import N_, _
 
     if not has_screen() and os.environ.get("QT_QPA_PLATFORM") != "offscreen":
@@ -86,6 +90,7 @@ def _open_window(target: str | None) -> int:
     return run_window(
         load_settings(),
         target,
+        fill,
         open_association=_lazy_bootstrap_function("open_association"),
         new_association=_lazy_bootstrap_function("new_association"),
     )

@@ -18,6 +18,7 @@ from secretariat.core.workstation_settings import Settings
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.progress import Progress
 
 
 class CommandFailedError(Exception):
@@ -37,7 +38,8 @@ class CommandContext:
     opener: Callable[..., Application]
     creator: Callable[..., Application]
     has_screen: Callable[[], bool]
-    open_target: str = ""
+    open_target: str = ""  # the association that the window opens after the command
+    fill_target: Callable[[Application, Progress], None] | None = None  # if set, the window creates it first
     _opened: list[Application] = field(default_factory=list)
 
     @property

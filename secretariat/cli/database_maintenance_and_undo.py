@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -63,26 +64,29 @@ def add_commands(commands: Any) -> None:
 
 
 def create_demo(context: CommandContext, arguments: Any) -> None:
-    """Create a demonstration association and have the window open it.
+    """Have the window build a demonstration association and open it.
 
-    Without a screen, write sample membership cards and convocations beside the file instead.
+    Without a screen, build it here and write sample membership cards and convocations beside the file.
     """
     from secretariat.demo.build import build_demo, check_demo_member_count, is_demo_reusable, remove_old_demo
 
     check_demo_member_count(arguments.profile, arguments.members)
     file = check_output_path(arguments.file)
     is_reused = arguments.keep and is_demo_reusable(file, SystemClock().today("Europe/Paris"))
+    has_window = not arguments.no_window and context.has_screen()
+    fill = partial(build_demo, profile=arguments.profile, members=arguments.members)
     if is_reused:
         echo(_("The demonstration association is there already: {file}", file=file))
     else:
         remove_old_demo(file)
-        app = context.create(str(file))
-        build_demo(app, profile=arguments.profile, members=arguments.members, progress=ConsoleProgress())
-        echo(_("Demonstration association written: {file}", file=file))
-    if arguments.no_window:
-        return
-    if context.has_screen():
+        if has_window:
+            context.fill_target = fill
+        else:
+            fill(context.create(str(file)), ConsoleProgress())
+            echo(_("Demonstration association written: {file}", file=file))
+    if has_window:
         context.open_target = str(file)
+    if has_window or arguments.no_window:
         return
     cards, letters = file.with_name("cartes.pdf"), file.with_name("convocations.pdf")
     if not (is_reused and cards.exists() and letters.exists()):

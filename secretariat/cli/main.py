@@ -23,16 +23,18 @@ from secretariat.hookspecs.cli import CLI_COMMANDS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.progress import Progress
 
 logger = logging.getLogger("secretariat")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CommandResult:
-    """Hold a command's exit code and the association that the window should open, if any."""
+    """Hold a command's exit code and the association that the window should open, or create and fill."""
 
     code: int
     open_target: str = ""
+    fill_target: Callable[[Application, Progress], None] | None = None
 
 
 # argparse's own messages, listed for our catalogue so that all output is in one language.
@@ -128,7 +130,7 @@ def run(
         return CommandResult(code=1)
     finally:
         _close(context)
-    return CommandResult(code=0, open_target=context.open_target)
+    return CommandResult(code=0, open_target=context.open_target, fill_target=context.fill_target)
 
 
 def _check_feature_enabled(context: CommandContext, handler: Callable[..., object]) -> None:

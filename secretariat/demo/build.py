@@ -73,7 +73,7 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
 
 
 def build_demo(
-    app: Application, *, profile: str = "metropole", members: int | None = None, progress: Progress | None = None
+    app: Application, progress: Progress | None = None, *, profile: str = "metropole", members: int | None = None
 ) -> None:
     """Fill an empty database with the demonstration association. This cannot be undone.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
@@ -13,7 +13,11 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.cli.main import run
+from secretariat.core.progress import Progress
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import CreateAssociation
 from secretariat.ui.shell import app as start
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.main_window import MainWindow
@@ -41,10 +45,13 @@ def started(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterat
         window.deleteLater()
 
 
-def _run(target: str | None, settings: Settings | None = None) -> None:
+def _run(
+    target: str | None, settings: Settings | None = None, fill: Callable[[Application, Progress], None] | None = None
+) -> None:
     start.run_window(
         settings or Settings(theme="light"),
         target,
+        fill,
         open_association=bootstrap.open_association,
         new_association=bootstrap.new_association,
     )
@@ -64,6 +71,41 @@ def test_the_name_is_shown_first_then_the_association(
     settle(window)
     assert window.context.app is not None
     assert window.header.tab("home").isChecked()
+
+
+def test_the_demo_command_shows_the_window_and_its_progress_before_the_demonstration_exists(
+    started: list[MainWindow], home: Path, qtbot: QtBot
+) -> None:
+    """SPD-03: it was built in the console first. Stopping it leaves no file."""
+    file = home / "demo.secretariat"
+    outcome = run(
+        ["demo", str(file)],
+        Settings(),
+        open_association=bootstrap.open_association,
+        new_association=bootstrap.new_association,
+        has_screen=lambda: True,
+    )
+    _run(outcome.open_target, fill=outcome.fill_target)
+    window = started[0]
+    assert window.isVisible()
+    assert not file.exists()
+    qtbot.waitUntil(lambda: hasattr(window, "opening") and window.overlay.jobs.isVisible(), timeout=30_000)
+    assert window.context.app is None
+    assert window.overlay.jobs.stop()
+    settle(window)
+    assert isinstance(window.current_page(), WelcomePage)
+    assert not file.exists()
+
+
+def test_a_file_filled_at_the_start_is_opened(started: list[MainWindow], home: Path, qtbot: QtBot) -> None:
+    def fill(app: Application, _progress: Progress) -> None:
+        app.association.create_association(CreateAssociation(name="Chorale"))
+
+    _run(str(home / "new.secretariat"), fill=fill)
+    window = started[0]
+    qtbot.waitUntil(lambda: hasattr(window, "opening"))
+    settle(window)
+    assert window.windowTitle().startswith("Chorale")
 
 
 def test_a_file_that_cannot_be_opened_leads_to_the_welcome_page(

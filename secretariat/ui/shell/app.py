@@ -5,20 +5,24 @@ from __future__ import annotations
 import importlib
 import sys
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 
 from secretariat import __version__
 from secretariat.core.gc_control import collect_garbage_if_due, disable_automatic_gc
+from secretariat.core.progress import Progress
 from secretariat.core.workstation_settings import Settings
 from secretariat.ui.double_click_guard import DoubleClickGuard
 from secretariat.ui.ensure_visible import FocusScroller
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.theme import Theme
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 _COLLECT_MS = 1000
 
@@ -51,19 +55,32 @@ def make_window(settings: Settings, **openers: Callable[..., Any]) -> MainWindow
     return window
 
 
-def run_window(settings: Settings, target: str | None, **openers: Callable[..., Any]) -> int:
+def run_window(
+    settings: Settings,
+    target: str | None,
+    fill: Callable[[Application, Progress], None] | None = None,
+    **openers: Callable[..., Any],
+) -> int:
     """Show the main window, run the event loop and return the exit code.
 
     If the program is already running, passes ``target`` to that instance instead. The name of the file being opened is
     painted before the style sheet, header and database are loaded.
+
+    Args:
+        fill: Fills ``target``, which does not exist yet, with the demonstration while the window shows its progress.
     """
     _disable_pyside_source_scan()
     from secretariat.ui.shell.single_instance import SingleInstance
 
     app = make_application()
     instance = SingleInstance()
-    if not instance.claim() and instance.forward_to_running_instance(target):
-        return 0
+    if not instance.claim():
+        if target and fill:  # the running instance can only be given a file that is ready
+            with closing(openers["new_association"](target, settings)) as association:
+                fill(association, Progress())
+            fill = None
+        if instance.forward_to_running_instance(target):
+            return 0
     initial_target = settings.choose_startup_target(target)
     if initial_target:
         theme = Theme(settings.theme, settings.text_size)
@@ -80,7 +97,7 @@ def run_window(settings: Settings, target: str | None, **openers: Callable[..., 
         def build() -> None:
             window.build()
             _install_bug_reporter(window)
-            window.opening.open_at_startup(target)
+            window.opening.open_at_startup(target, fill)
             instance.listen(window)
 
         window.show_loading_page(_format_target_name(initial_target), on_first_paint)

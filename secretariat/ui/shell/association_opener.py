@@ -74,11 +74,17 @@ class AssociationOpener(QObject):
             self._window.close()
         return self._main
 
-    def open_at_startup(self, requested: str | None) -> None:
-        """Open the requested or last used association, or show the welcome page if that fails."""
+    def open_at_startup(
+        self, requested: str | None, fill: Callable[[Application, Progress], None] | None = None
+    ) -> None:
+        """Open the requested or last used association, or show the welcome page if that fails.
+
+        With ``fill``, the requested file is a demonstration to create first.
+        """
         target = self._window.settings.choose_startup_target(requested)
         if target:
-            self.open_target(target).ended.connect(lambda: self._show_welcome_if_failed(target))
+            job = self.open_target(target) if fill is None else self._create_demonstration(Path(target), fill)
+            job.ended.connect(lambda: self._show_welcome_if_failed(target))
 
     def open_target(self, target: str) -> Job:
         """Open a database file or server URL. The current association stays open until the new one is ready."""
@@ -198,34 +204,40 @@ class AssociationOpener(QObject):
 
         self._run_open_job(work, _("Creating the association"))
 
-    def _run_open_job(self, work: Callable[[Progress], OpenedAssociation], title: str) -> None:
-        act(self._window.context, work, on_done=self._on_opened, on_refused=self._show_error, title=title, owner=self)
+    def _run_open_job(self, work: Callable[[Progress], OpenedAssociation], title: str) -> Job:
+        return act(
+            self._window.context, work, on_done=self._on_opened, on_refused=self._show_error, title=title, owner=self
+        )
 
     def make_demonstration(self) -> None:
         """Build the demonstration association in the documents folder and open it."""
         if main := self._close_if_viewer():
             main.make_demonstration()
             return
+        from secretariat.demo.build import build_demo
+
+        self._create_demonstration(_demonstration_file(), build_demo)
+
+    def _create_demonstration(self, file: Path, fill: Callable[[Application, Progress], None]) -> Job:
         settings = self._window.settings
 
         def work(progress: Progress) -> OpenedAssociation:
-            from secretariat.demo.build import build_demo, remove_old_demo
+            from secretariat.demo.build import remove_old_demo
 
-            file = _demonstration_file()
             try:
                 remove_old_demo(file)
             except OSError as error:
                 raise build_write_error(error, file) from error
             app = self.new_with(str(file), settings)
             try:
-                build_demo(app, progress=progress)
+                fill(app, progress)
             except BaseException:
                 app.close()
                 file.unlink(missing_ok=True)
                 raise
             return load_association_summary(app)
 
-        self._run_open_job(work, _("Preparing the demonstration"))
+        return self._run_open_job(work, _("Preparing the demonstration"))
 
     def open_read_only_copy(self, file: Path, banner_text: str, *, is_usable: bool = False) -> None:
         """Open a temporary copy of a database in a separate read-only window.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -210,7 +210,14 @@ class _DataSubjectLoader:
                 person.add_past_role(RetentionCategory.CONTACT, last)
 
     def _collect_registrations(self) -> None:
-        model = Registration
+        """Collect the guests, and each known person's last event without walking through years of registrations."""
+        model, is_named = Registration, Registration.folded_name != ""  # anonymised registrations have no name
+        last_events = select(model.person_id, func.max(Event.ends_at)).join(Event, Event.id == model.event_id)
+        for known, (_id, ends_at) in self._iter_person_rows(last_events.where(is_named).group_by(model.person_id)):
+            self._record_activity(known, self._to_local_date(ends_at), RetentionCategory.GUEST)
+        guest_names = self._session.scalars(select(model.name).where(model.person_id.is_(None)).distinct())
+        hosts = set(filter(None, map(parse_companion_host, guest_names)))
+        is_coming = Event.ends_at >= datetime.combine(self._today, time.min, self._zone)
         query = (
             select(
                 model.id,
@@ -224,7 +231,7 @@ class _DataSubjectLoader:
                 Event.title,
             )
             .join(Event, Event.id == model.event_id)
-            .where(model.folded_name != "")  # skips anonymised registrations
+            .where(is_named, model.person_id.is_(None) | is_coming | model.name.in_(hosts))
             .order_by(model.email == "", model.id)
         )
         by_event_and_name: dict[tuple[int, str], _PersonAccumulator] = {}
