@@ -19,7 +19,7 @@ from secretariat.db.idempotency import make_idempotent
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
     from secretariat.features.accounting.service import AccountingService
@@ -60,6 +60,10 @@ if TYPE_CHECKING:
     from secretariat.features.tasks.service import NotesService
 
 S = TypeVar("S")
+
+# Import all models: opening a file checks every table, and a deletion or an undo may affect any of them.
+for _import_models in MODELS.all():
+    _import_models()
 
 
 class Application:

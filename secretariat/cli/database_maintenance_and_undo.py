@@ -7,7 +7,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path, parse_positive_int
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.clock import SystemClock
@@ -126,6 +125,8 @@ def check_database(context: CommandContext, arguments: Any) -> None:
 
     Raises ``UserError`` if the file or the minute book was altered.
     """
+    from secretariat.application.integrity_checks import build_integrity_report
+
     report = build_integrity_report(context.app)
     if arguments.json:
         echo_json(report)

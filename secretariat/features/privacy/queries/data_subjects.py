@@ -19,7 +19,7 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.text_normalization import NamesakeGroups, has_same_words, normalize
 from secretariat.db.change_journal import load_insertion_times
-from secretariat.db.journal_reading import load_deleted_rows
+from secretariat.db.journal_reading import chunk_ids, load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
@@ -213,11 +213,15 @@ class _DataSubjectLoader:
         """Collect the guests, and each known person's last event without walking through years of registrations."""
         model, is_named = Registration, Registration.folded_name != ""  # anonymised registrations have no name
         last_events = select(model.person_id, func.max(Event.ends_at)).join(Event, Event.id == model.event_id)
-        for known, (_id, ends_at) in self._iter_person_rows(last_events.where(is_named).group_by(model.person_id)):
-            self._record_activity(known, self._to_local_date(ends_at), RetentionCategory.GUEST)
-        guest_names = self._session.scalars(select(model.name).where(model.person_id.is_(None)).distinct())
-        hosts = set(filter(None, map(parse_companion_host, guest_names)))
+        # The retention of a person with an active role has not begun, whatever events they attended.
+        for ids in chunk_ids([party_id for party_id, known in self._by_party.items() if not known.active_role]):
+            of_chunk = last_events.where(is_named, model.person_id.in_(ids)).group_by(model.person_id)
+            for known, (_id, ends_at) in self._iter_person_rows(of_chunk):
+                self._record_activity(known, self._to_local_date(ends_at), RetentionCategory.GUEST)
+        guests = self._session.execute(select(model.event_id, model.name).where(model.person_id.is_(None)))
+        with_companions = {event_id for event_id, name in guests if parse_companion_host(name)}
         is_coming = Event.ends_at >= datetime.combine(self._today, time.min, self._zone)
+        read_in_full = select(Event.id).where(is_coming | Event.id.in_(with_companions)).correlate(None)
         query = (
             select(
                 model.id,
@@ -231,7 +235,7 @@ class _DataSubjectLoader:
                 Event.title,
             )
             .join(Event, Event.id == model.event_id)
-            .where(is_named, model.person_id.is_(None) | is_coming | model.name.in_(hosts))
+            .where(is_named, model.person_id.is_(None) | model.event_id.in_(read_in_full))
             .order_by(model.email == "", model.id)
         )
         by_event_and_name: dict[tuple[int, str], _PersonAccumulator] = {}
