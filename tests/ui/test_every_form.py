@@ -44,8 +44,7 @@ from secretariat.features.members.ui.shared.label_printing_dialog_base import La
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_steps import FileLocationStep, IdentityStep, YearStep
-from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.new_association_wizard import FileLocationStep, IdentityStep, NewAssociationWizard, YearStep
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit

@@ -9,7 +9,7 @@ import pytest
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.file_chooser import ask_save_file
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_steps import FileLocationStep
+from secretariat.ui.shell.new_association_wizard import FileLocationStep
 
 KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
 

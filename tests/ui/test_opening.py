@@ -28,8 +28,8 @@ from secretariat.features.mail.ui.shared.background_sender import BackgroundMail
 from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.shell.database_recovery import report_missing_file
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.missing_database_recovery import report_missing_file
 from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
 from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 from secretariat.ui.shell.welcome_page import WelcomePage

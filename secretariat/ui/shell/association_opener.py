@@ -14,6 +14,7 @@ from shiboken6 import isValid
 from secretariat.core.atomic_write import build_write_error
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, UserError
+from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MembersImportRoute, StatutesRoute
@@ -29,10 +30,9 @@ from secretariat.ui.shell.association_summary_loader import (
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.ui.background_jobs import Job
-    from secretariat.ui.shell.database_repair import AlteredFileBanner
+    from secretariat.ui.shell.database_recovery import AlteredFileBanner
     from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 
-SUFFIX = ".secretariat"
 MEMBER_LIST_PATTERNS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
 _RARE_LIST_SUFFIXES = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
 
@@ -114,7 +114,7 @@ class AssociationOpener(QObject):
             from secretariat.ui.dialogs.confirmation_and_password import ask_password
 
             if isinstance(error, _RepairableFileError):
-                from secretariat.ui.shell.database_repair import offer_repair
+                from secretariat.ui.shell.database_recovery import offer_repair
 
                 offer_repair(self._window, Path(target))
             elif isinstance(error, _FileIsCopyError):
@@ -138,15 +138,15 @@ class AssociationOpener(QObject):
         if self._window.context.app is None:
             self._window.show_welcome()
             if target == self._window.settings.last_file and "://" not in target and not os.path.exists(target):
-                from secretariat.ui.shell.missing_database_recovery import report_missing_file
+                from secretariat.ui.shell.database_recovery import report_missing_file
 
                 report_missing_file(self._window, Path(target))
 
     def choose_file(self) -> None:
         """Ask for an association file or a member list, and open or import it."""
         kinds = [
-            (_("What can be opened"), f"*{SUFFIX} {MEMBER_LIST_PATTERNS}"),
-            (_("Secrétariat files"), f"*{SUFFIX}"),
+            (_("What can be opened"), f"*{ASSOCIATION_SUFFIX} {MEMBER_LIST_PATTERNS}"),
+            (_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}"),
             (_("Lists of members"), MEMBER_LIST_PATTERNS),
         ]
         file = self._window.context.ask_open(self._window, _("Open an association"), kinds)
@@ -160,7 +160,7 @@ class AssociationOpener(QObject):
         """
         context, suffix = self._window.context, file.suffix.casefold()
         openers = [opener for opener in FILE_OPENERS.enabled(context.features) if suffix in opener.suffixes]
-        if suffix == SUFFIX:
+        if suffix == ASSOCIATION_SUFFIX:
             self.open_target(str(file))
         elif context.app is not None and openers:
             openers[0].open(context, file)
@@ -274,7 +274,7 @@ class AssociationOpener(QObject):
         def work(_progress: Progress) -> Path | SecretariatError:
             from secretariat.db.backup_restore import restore_backup, stage_backup
 
-            extracted = register_temp_path(ensure_private_temp_folder("looks") / f"restore{SUFFIX}")
+            extracted = register_temp_path(ensure_private_temp_folder("looks") / f"restore{ASSOCIATION_SUFFIX}")
             try:
                 try:
                     stage_backup(backup, extracted)
@@ -382,7 +382,7 @@ class AssociationOpener(QObject):
         """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""
         self._clear_file_warning()
         if opened.app.store.is_altered:
-            from secretariat.ui.shell.database_repair import AlteredFileBanner
+            from secretariat.ui.shell.database_recovery import AlteredFileBanner
 
             self._file_warning = AlteredFileBanner(self._window)
         elif opened.location_warning:
@@ -412,4 +412,4 @@ def _close_previous(app: Application) -> None:
 def _demonstration_file() -> Path:
     from secretariat.ui.shell.unsafe_database_location_banner import get_default_database_folder
 
-    return get_default_database_folder() / f"demonstration{SUFFIX}"
+    return get_default_database_folder() / f"demonstration{ASSOCIATION_SUFFIX}"

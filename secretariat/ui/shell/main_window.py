@@ -15,20 +15,23 @@ from shiboken6 import isValid
 
 from secretariat.core.i18n import _, list_languages, set_language
 from secretariat.core.workstation_settings import Settings
+from secretariat.db.change_feed import Changes
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
+from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
-from secretariat.ui.shell.window_undo_and_polling import WindowChangesMixin
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import fill_layout
 from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.errors import UserError
     from secretariat.core.routes import Route
     from secretariat.hookspecs.window import Menu, SearchHost
     from secretariat.ui.background_jobs import Job
+    from secretariat.ui.context import Notice, NoticeKind
     from secretariat.ui.shell.association_summary_loader import OpenedAssociation
     from secretariat.ui.shell.main_window_menus import MenuAction
     from secretariat.ui.shell.settings.dialog import SettingsDialog
@@ -39,7 +42,7 @@ POLL_INTERVAL_MS = 3_000
 _IMPORT_SHORTCUT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
 
 
-class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler):
+class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     """Show the header, pages and notices. The functions that open and create associations run in a worker.
 
     :meth:`show_loading_page` shows an empty window at once. :meth:`build` creates the rest, which takes longer than the
@@ -62,6 +65,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler)
         self._specs, self._pages, self._outdated_pages = {}, {}, set()
         self._subtab_rows, self._last_page_keys = {}, {}
         self._settings_dialog: SettingsDialog | None = None
+        self._undo_job: Job | None = None  # an undo or a redo under way
         self._day: date | None = None
         self._is_built = False
         self._is_closing = False
@@ -430,6 +434,98 @@ class MainWindow(QMainWindow, WindowPagesMixin, WindowChangesMixin, ScanHandler)
             for entry in MENU_ENTRIES.enabled(self.context.features)
             if entry.menu is menu
         ]
+
+    # Undo, notices and changes by other workstations
+
+    def undo(self, entry_id: int | None = None) -> None:
+        """Undo an action, by default this workstation's last. Ignored while an undo or redo is running."""
+        app = self.context.app
+        if entry_id is None and self.overlay.notice.trigger_countdown_action():
+            return
+        if app is not None and self._undo_job is None:
+            self._track_undo_job(
+                act(
+                    self.context,
+                    lambda _progress: app.undo(entry_id),
+                    title=_("Undoing"),
+                    on_refused=self._show_undo_error,
+                )
+            )
+
+    def _show_undo_error(self, error: UserError) -> None:
+        """Show why undo failed. For a payment in a locked period, offer to correct it today instead."""
+        from secretariat.core.routes import PaymentsRoute
+        from secretariat.features.accounting.rules import PeriodLockedError
+
+        if isinstance(error, PeriodLockedError) and error.payment_id is not None:
+            correct = partial(self.context.go_to, PaymentsRoute(error.payment_id))
+            self.context.notify(str(error), kind="warning", action=_("Correct it today"), on_action=correct)
+        else:
+            self.context.notify(str(error), kind="refused")
+
+    def redo(self) -> None:
+        """Redo the last undone action, unless an undo or redo is already running."""
+        app = self.context.app
+        if app is not None and self._undo_job is None:
+            self._track_undo_job(act(self.context, lambda _progress: app.redo(), title=_("Doing again")))
+
+    def _track_undo_job(self, job: Job) -> None:
+        def ended() -> None:
+            self._undo_job = None
+
+        self._undo_job = job
+        job.ended.connect(ended)
+
+    def _on_changed(self, changes: Changes) -> None:
+        app = self.context.app
+        if app is not None and "association" in changes.tables:
+            self.opening.refresh_header()
+        if app is None or changes.workstation != app.store.workstation:
+            return
+        self._last_typed.reset()
+        self.context.notices.has_side_effect_notice = bool(changes.notices)
+        if changes.kind == "undo":
+            self.context.notify(_("Undone: {label}", label=changes.label))
+        elif changes.operation in self.context.notices.quiet_operations and not changes.notices:
+            self._enable_undo_in_dialog()
+        elif changes.label and not changes.is_typing:
+            label = _("Done again: {label}", label=changes.label) if changes.kind == "redo" else changes.label
+            # A notice about side effects stays until it is dismissed.
+            text = " ".join((f"{label}.", *changes.notices)) if changes.notices else label
+            kind: NoticeKind = "warning" if changes.notices else "done"
+            undo_action = partial(self.undo, changes.entry_id)
+            self.context.notify(text, undo=changes.is_undoable, kind=kind, on_action=undo_action)
+
+    def _on_notice(self, notice: Notice) -> None:
+        self.overlay.show_notice(notice)
+        if notice.is_undoable:
+            self._enable_undo_in_dialog()
+
+    def _enable_undo_in_dialog(self) -> None:
+        """Make the undo and redo shortcuts work in the open modal dialog."""
+        if (dialog := self.overlay.active_dialog()) is not None:
+            dialog.addActions([self.menus.actions["undo"], self.menus.actions["redo"]])
+
+    def _poll_changes(self) -> None:
+        """Poll for changes by other workstations and for a change of date."""
+        app = self.context.app
+        if app is None or self.context.runner.pending():
+            return
+
+        def poll(_progress: object) -> date:
+            app.store.poll()
+            return app.clock.today(str(app.zone))
+
+        self._watch.stop()  # so that an unreachable file is reported once, not every three seconds
+        act(self.context, poll, on_done=self._on_polled)
+
+    def _on_polled(self, today: date) -> None:
+        self._watch.start()
+        before, self._day = self._day, today
+        if before not in (None, today):
+            # No data changed, but everything computed from today's date must be reloaded.
+            self.context.feed.changed.emit(Changes(entry_id=0, message="", tables={}))
+            self.opening.refresh_header()
 
     # Appearance and language
 

@@ -10,7 +10,7 @@ from typing import Any
 from PySide6.QtCore import QObject
 
 from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.file_names import ensure_folder
+from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.unsafe_locations import LocationRisk, detect_location_risk
@@ -19,8 +19,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.form_drafts import drafts_file
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-
-SUFFIX = ".secretariat"
 
 
 def format_new_file_warning(file: PurePath) -> str:
@@ -62,7 +60,7 @@ def format_opened_file_warning(file: PurePath) -> str:
 def get_default_database_folder() -> Path:
     """Return the documents folder, or the home folder if the former is synchronised or on the network."""
     folder = documents_folder()
-    return folder if folder.is_dir() and detect_location_risk(folder / SUFFIX) is None else Path.home()
+    return folder if folder.is_dir() and detect_location_risk(folder / ASSOCIATION_SUFFIX) is None else Path.home()
 
 
 _DISMISSED_KEY = "places_answered"
@@ -108,7 +106,7 @@ class UnsafeLocationBanner(QObject):
         """Ask for a destination, close the database, copy it there and open the copy."""
         window, old = self._window, Path(self._target)
         app = window.context.app
-        kinds = [(_("Secrétariat files"), f"*{SUFFIX}")]
+        kinds = [(_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}")]
         new: Path | None = window.context.ask_save(window, _("Put the association on the disk"), old.name, kinds)
         if new is None or app is None or new == old:
             return

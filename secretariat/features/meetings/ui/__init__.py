@@ -1,1 +1,1 @@
-"""Show the « Réunions & PV » tab for meetings and their minutes."""
+"""Show the « Réunions » tab for meetings and their minutes."""

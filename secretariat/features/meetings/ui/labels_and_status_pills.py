@@ -1,4 +1,4 @@
-"""Format the labels, status pills and progress steps of meetings for the « Réunions & PV » tab."""
+"""Format the labels, status pills and progress steps of meetings for the « Réunions » tab."""
 
 from __future__ import annotations
 

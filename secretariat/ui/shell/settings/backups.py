@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core import locale_formatting, unsafe_locations
+from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
@@ -15,7 +16,6 @@ from secretariat.ui.backup_status_text import format_backup_time, format_mirror_
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.kit.settings_section import SettingsSection
-from secretariat.ui.shell.unsafe_database_location_banner import SUFFIX
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -203,8 +203,10 @@ class BackupsSection(SettingsSection):
         if state is None or app is None:
             return
         today = self.context.to_local_time(app.clock.now()).date()
-        name = f"{Path(state.target).stem}-{today.isoformat()}{SUFFIX}"
-        target = self.context.ask_save(self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{SUFFIX}")])
+        name = f"{Path(state.target).stem}-{today.isoformat()}{ASSOCIATION_SUFFIX}"
+        target = self.context.ask_save(
+            self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}")]
+        )
         if target is None:
             return
 
