@@ -15,6 +15,9 @@ from secretariat.features.tasks.rows import ObjectiveRow, PartyFileRow, PartyNot
 
 _RECENT_JOURNAL_ENTRIES = 5_000  # only the authors of this many latest actions are suggested as colleagues
 
+IS_PLANNED = Task.objective_id.is_not(None) | Task.term.is_not(None)
+"""Selects the tasks that have an objective or a term."""
+
 
 def load_notes_where(
     session: Session, *conditions: ColumnElement[bool], limit: int | None = None

@@ -20,6 +20,7 @@ from secretariat.features.members.models import (
     Party,
 )
 from secretariat.features.tasks.models import Note, Objective, PartyFile, Task
+from secretariat.features.tasks.queries import IS_PLANNED
 from secretariat.hookspecs.search import (
     SearchEntry,
     StoredFile,
@@ -39,6 +40,7 @@ def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterato
         route = MemberJournalRoute(party_id, note_id=id_)
         yield build_note_entry(route, name, _(kind.label), f"{subject}\n{text}", at.astimezone(zone).date(), author)
     tasks = select(Task.party_id, Party.name, Task.text, Task.progress, Task.due_on, Task.done_at).outerjoin(Party)
+    tasks = tasks.where(Task.party_id.is_not(None) | ~IS_PLANNED)
     for owner_id, name, text, progress, due_on, done_at in session.execute(tasks):
         category = _("Task done") if done_at else _("To do")
         yield build_note_entry(
@@ -51,9 +53,12 @@ def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterato
 
 
 def iter_objective_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each objective."""
+    """Yield a search entry for each objective, and for each planned task that is not about a member."""
     for title, details in session.execute(select(Objective.title, Objective.details)):
         yield build_work_entry(AllTasksRoute(), title, _("Objective"), text=details)
+    planned = select(Task.text, Task.progress, Objective.title).outerjoin(Objective).order_by(Task.id.desc())
+    for text, progress, objective in session.execute(planned.where(Task.party_id.is_(None), IS_PLANNED)):
+        yield build_work_entry(AllTasksRoute(), text, _("Task"), objective or "", progress)
 
 
 def iter_stored_files(session: Session) -> Iterator[StoredFile]:
