@@ -48,9 +48,9 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.voting.service import VotingService
     from secretariat.features.member_directory.service import MemberOverviewService
     from secretariat.features.member_directory.service.member_letters import MemberLettersService
+    from secretariat.features.members.cards_service import CardsService, PrintedCards
     from secretariat.features.members.importing.service import MemberImportService
     from secretariat.features.members.service import MembersService
-    from secretariat.features.members.service.membership_cards import CardsService, PrintedCards
     from secretariat.features.merge.service import MergeService
     from secretariat.features.privacy.rows import ErasureResult
     from secretariat.features.privacy.service import PrivacyService
@@ -144,7 +144,7 @@ class Application:
 
     @cached_property
     def cards(self) -> CardsService:
-        from secretariat.features.members.service.membership_cards import CardsService
+        from secretariat.features.members.cards_service import CardsService
 
         return self.service(CardsService)
 

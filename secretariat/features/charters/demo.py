@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from random import Random
-from typing import Any
 
+from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.association.rules import Territory
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures, SaveCharter, SaveSignature
@@ -37,7 +37,7 @@ _OUTSIDE_SIGNATORIES = (
 )
 
 
-def create_demo_charters(services: Any, profile: DemoProfile, today: date) -> None:
+def create_demo_charters(services: Application, profile: DemoProfile, today: date) -> None:
     """Create a charter and a manifesto with their signatures.
 
     Two thirds of the members sign the charter's current version; none signs before joining.

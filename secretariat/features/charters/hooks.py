@@ -79,8 +79,7 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 
 def _load_signature_dates(app: Application) -> list[MemberDateField]:
-    from secretariat.features.charters.service import ChartersService
-    from secretariat.features.charters.summaries import build_date_fields
+    from secretariat.features.charters.service import ChartersService, build_date_fields
 
     return build_date_fields(app.service(ChartersService).signature_dates())
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date
 from mimetypes import guess_type
 from pathlib import Path
@@ -9,7 +10,7 @@ from pathlib import Path
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
@@ -34,6 +35,7 @@ from secretariat.features.charters.rows import (
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, organisation_name_key
 from secretariat.features.mail.models import Mailing
 from secretariat.features.tasks.task_mutations import load_writable_party
+from secretariat.hookspecs.member_directory import MemberDateField
 
 _FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
 
@@ -392,3 +394,14 @@ def _check_opinion_consent(charter: CharterRow, persons: list[str], has_consente
             N_("Signing a manifesto tells an opinion of {name}: ask for express consent, or let an organisation sign."),
             name=persons[0],
         )
+
+
+def build_date_fields(charters: Iterable[tuple[CharterRow, dict[int, date]]]) -> list[MemberDateField]:
+    """Offer to member lists the latest signature of any charter, manifestos aside, then the signature of each text."""
+    latest: dict[int, date] = {}
+    fields = [MemberDateField("charter", _("Charter signed on"), latest)]
+    for charter, dates in charters:
+        fields.append(MemberDateField(f"charter.{charter.id}", _("Signature of “{title}”", title=charter.title), dates))
+        if charter.kind is CharterKind.CHARTER:
+            latest |= {party_id: max(day, latest.get(party_id, day)) for party_id, day in dates.items()}
+    return fields

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from datetime import date, datetime
 
 from sqlalchemy import select
@@ -15,8 +15,7 @@ from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.charters.models import Charter, CharterEdition
 from secretariat.features.charters.queries import load_signatory_organisations
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.charters.rows import CharterRow, LobbyingSummary
-from secretariat.features.charters.rules import CharterKind
+from secretariat.features.charters.rows import LobbyingSummary
 from secretariat.features.charters.text import format_lobbying_status
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
@@ -27,7 +26,6 @@ from secretariat.features.reports.queries.figure_builders import (
 )
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.hookspecs.member_directory import MemberDateField
 from secretariat.hookspecs.search import SearchEntry, build_work_entry
 
 
@@ -83,14 +81,3 @@ REPORT_CONTRIBUTION = ReportContribution(
     sources=(count_signatories,),
     links={"pledge": (N_("See the signatories"), ChartersRoute)},
 )
-
-
-def build_date_fields(charters: Iterable[tuple[CharterRow, dict[int, date]]]) -> list[MemberDateField]:
-    """Offer to member lists the latest signature of any charter, manifestos aside, then the signature of each text."""
-    latest: dict[int, date] = {}
-    fields = [MemberDateField("charter", _("Charter signed on"), latest)]
-    for charter, dates in charters:
-        fields.append(MemberDateField(f"charter.{charter.id}", _("Signature of “{title}”", title=charter.title), dates))
-        if charter.kind is CharterKind.CHARTER:
-            latest |= {party_id: max(day, latest.get(party_id, day)) for party_id, day in dates.items()}
-    return fields

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from itertools import count
 from typing import TYPE_CHECKING, Any
 
+from secretariat.application import Application
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, DemoProfile
 from secretariat.demo.sample_names import FIRST_NAMES
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
@@ -60,7 +61,7 @@ class DemoBoard:
 
 
 def create_demo_committees(
-    services: Any, profile: DemoProfile, people: Sequence[Any], others: Sequence[Any]
+    app: Application, profile: DemoProfile, people: Sequence[Any], others: Sequence[Any]
 ) -> DemoBoard:
     """Create the general assembly, the board, the bureau, a commission and a club."""
     committees = (
@@ -79,13 +80,13 @@ def create_demo_committees(
         SaveCommittee(kind=CommitteeKind.CLUB, name="Club Cybersécurité", position=4),
     )
     return DemoBoard(
-        committees={committee.kind: services.committees.save_committee(committee) for committee in committees},
+        committees={committee.kind: app.committees.save_committee(committee) for committee in committees},
         people=people[: profile.board],
         others=others,
     )
 
 
-def create_demo_mandates(services: Any, board: DemoBoard, elected_on: date, coming_on: date) -> None:
+def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, coming_on: date) -> None:
     """Create the current and past mandates, except those won at the assembly of ``elected_on``."""
     served: list[tuple[int, date, date]] = []  # (person id, start, end)
     for index, person in enumerate(board.people):
@@ -95,7 +96,7 @@ def create_demo_mandates(services: Any, board: DemoBoard, elected_on: date, comi
             # A third of the board leaves at the next assembly, so no mandate may expire earlier.
             until = coming_on if since.year + TERM_YEARS == coming_on.year else _compute_term_end(since)
             _save_mandate(
-                services,
+                app,
                 board.id,
                 person,
                 since,
@@ -115,22 +116,22 @@ def create_demo_mandates(services: Any, board: DemoBoard, elected_on: date, comi
             )
             served.append((holder.person_id, since, until))
             function = MandateFunction.PRESIDENT if index == 0 else _get_seat_function(index)
-            _save_mandate(services, board.id, holder, since, until, lot, function, "", ended_on=until)
+            _save_mandate(app, board.id, holder, since, until, lot, function, "", ended_on=until)
     founded_on = date(elected_on.year - 3, 9, 1)
     for kind, seat_indexes in ((CommitteeKind.COMMISSION, COMMISSION_SEATS), (CommitteeKind.CLUB, _CLUB_SEATS)):
         for position, index in enumerate(seat_indexes):
             function = MandateFunction.LEADER if position == 0 else MandateFunction.MEMBER
-            _save_mandate(services, board.committees[kind], board.people[index], founded_on, None, None, function, "")
+            _save_mandate(app, board.committees[kind], board.people[index], founded_on, None, None, function, "")
 
 
-def appoint_bureau_and_co_opt(services: Any, board: DemoBoard, today: date, elected_on: date) -> None:
+def appoint_bureau_and_co_opt(app: Application, board: DemoBoard, today: date, elected_on: date) -> None:
     """Record the board's decisions since its election: its bureau, and a seat filled by co-option."""
-    elected = {row.person_id: row for row in services.committees.mandates(board.id) if row.starts_on == elected_on}
+    elected = {row.person_id: row for row in app.committees.mandates(board.id) if row.starts_on == elected_on}
     for index, person in enumerate(board.people):
         row = elected.get(person.person_id)
         if row is not None and index < len(_BUREAU):
             _save_mandate(
-                services,
+                app,
                 board.id,
                 person,
                 elected_on,
@@ -144,7 +145,7 @@ def appoint_bureau_and_co_opt(services: Any, board: DemoBoard, today: date, elec
     for index in range(len(_BUREAU)):
         person = board.people[index]
         _save_mandate(
-            services,
+            app,
             bureau,
             person,
             elected_on,
@@ -153,7 +154,7 @@ def appoint_bureau_and_co_opt(services: Any, board: DemoBoard, today: date, elec
             _get_seat_function(index),
             format_officer_title(index, person),
         )
-    _co_opt(services, board, today)
+    _co_opt(app, board, today)
 
 
 def is_woman(person: Any) -> bool:
@@ -171,18 +172,16 @@ def format_officer_title(index: int, person: Any) -> str:
     return f"{first if rank == 1 else f'{rank}e'} {'vice-présidente' if is_woman(person) else 'vice-président'}"
 
 
-def _co_opt(services: Any, board: DemoBoard, today: date) -> None:
+def _co_opt(app: Application, board: DemoBoard, today: date) -> None:
     """Make the last board member resign, and co-opt a replacement pending the assembly's ratification."""
     leaver = board.people[-1]
-    rows = [
-        row for row in services.committees.mandates(board.id) if row.person_id == leaver.person_id and row.is_sitting
-    ]
+    rows = [row for row in app.committees.mandates(board.id) if row.person_id == leaver.person_id and row.is_sitting]
     newcomer = board.others[0]
     for row in rows:
-        services.committees.end_mandate(
+        app.committees.end_mandate(
             EndMandate(mandate_id=row.id, ended_on=today - timedelta(days=76), reason="Démission")
         )
-        services.committees.save_mandate(
+        app.committees.save_mandate(
             SaveMandate(
                 body_id=board.id,
                 person_id=newcomer.person_id,
@@ -223,7 +222,7 @@ def _find_available_person(
 
 
 def _save_mandate(
-    services: Any,
+    app: Application,
     body_id: int,
     person: Any,
     since: date,
@@ -234,7 +233,7 @@ def _save_mandate(
     mandate_id: int | None = None,
     ended_on: date | None = None,
 ) -> None:
-    services.committees.save_mandate(
+    app.committees.save_mandate(
         SaveMandate(
             body_id=body_id,
             person_id=person.person_id,
@@ -277,12 +276,12 @@ def _pick_one_per_organisation(people: list[CommitteePersonChoice], count: int) 
     return chosen
 
 
-def assign_events_to_committees(services: Any, committee_ids: Mapping[CommitteeKind, int], today: date) -> None:
+def assign_events_to_committees(app: Application, committee_ids: Mapping[CommitteeKind, int], today: date) -> None:
     """Assign the club events and the commission events to their committees."""
-    rows = services.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
+    rows = app.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
     for kind, committee_kind in (
         (EventKind.CLUB, CommitteeKind.CLUB),
         (EventKind.COMMISSION, CommitteeKind.COMMISSION),
     ):
         if ids := [row.id for row in rows if row.kind is kind]:
-            services.events.assign_events_to_committee(ids, committee_ids[committee_kind])
+            app.events.assign_events_to_committee(ids, committee_ids[committee_kind])

@@ -9,6 +9,7 @@ from decimal import Decimal
 from random import Random
 from typing import TYPE_CHECKING, Any
 
+from secretariat.application import Application
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules import PaymentMethod, Prorata
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -27,7 +28,7 @@ _METHOD_WEIGHTS = (
 )
 
 
-def create_demo_scale(services: Any, profile: DemoProfile, categories: Mapping[str, int], today: date) -> int:
+def create_demo_scale(app: Application, profile: DemoProfile, categories: Mapping[str, int], today: date) -> int:
     """Create the dues scale and return its id.
 
     Companies pay by headcount, public bodies a flat amount, and honorary members nothing.
@@ -44,17 +45,17 @@ def create_demo_scale(services: Any, profile: DemoProfile, categories: Mapping[s
         prorata=Prorata.MONTH,
         lines=tuple(lines),
     )
-    return int(services.dues.save_scale(command))
+    return int(app.dues.save_scale(command))
 
 
 def create_demo_dues(
-    services: Any, random: Random, profile: DemoProfile, scale_id: int, today: date, progress: Progress
+    app: Application, random: Random, profile: DemoProfile, scale_id: int, today: date, progress: Progress
 ) -> None:
     """Call each year's dues and record payments: nearly all for past years, about 80 % for this one."""
-    joined = {row.id: row.joined_on for row in services.overview.rows(today)}
+    joined = {row.id: row.joined_on or date.min for row in app.overview.rows(today)}
     for year in range(today.year - YEARS + 1, today.year + 1):
         called_on = min(date(year, 1, 4), today)
-        services.dues.call_dues(
+        app.dues.call_dues(
             CallDues(
                 year=year,
                 starts_on=date(year, 1, 1),
@@ -66,13 +67,13 @@ def create_demo_dues(
             ),
             progress,
         )
-        detail = services.dues.campaign_detail(year, today)
-        if year == today.year and detail.uncalled_count:
-            services.dues.call_missing_dues(
+        detail = app.dues.campaign_detail(year, today)
+        if year == today.year and detail.campaign and detail.uncalled_count:
+            app.dues.call_missing_dues(
                 CallMissingDues(campaign_id=detail.campaign.id, called_on=today, due_on=today + timedelta(days=30)),
                 progress,
             )
-            detail = services.dues.campaign_detail(year, today)
+            detail = app.dues.campaign_detail(year, today)
         payments = [
             replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.localize(payment.bank))
             for row in detail.rows
@@ -80,7 +81,7 @@ def create_demo_dues(
             for payment in _generate_payments(random, row, year, today, called_on)
         ]
         payments.sort(key=lambda payment: payment.paid_on)
-        services.dues.record_payments(payments, progress)
+        app.dues.record_payments(payments, progress)
 
 
 def _generate_payments(random: Random, row: Any, year: int, today: date, called_on: date) -> list[RecordPayment]:

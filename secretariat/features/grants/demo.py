@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import Territory
@@ -52,7 +53,7 @@ _REQUEST = {
 }
 
 
-def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
+def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
     """Create grants whose steps have fixed dates in the year and are marked done once past.
 
     In the full demo, each of the three regular funders gives every year.
@@ -63,7 +64,7 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
         if is_metropole
         else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie")
     )
-    builder, last_year = _DemoGrantBuilder(services, today, 1 if is_metropole else 60), today.year - 1
+    builder, last_year = _DemoGrantBuilder(app, today, 1 if is_metropole else 60), today.year - 1
     funders = (region, "État", town)
     main, fair, firms = builder.create_year(funders, last_year, 100)
     builder.save_report_answers(main)
@@ -75,14 +76,14 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
     builder.record_steps(firms, last_year, 20_000, 20_000, sent_on)
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {last_year}-118")
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {last_year}")
-    renewed_main, elapsed_days = services.service(GrantsService).renew_grant(main), today.timetuple().tm_yday - 1
+    renewed_main, elapsed_days = app.service(GrantsService).renew_grant(main), today.timetuple().tm_yday - 1
     renewed = [
         builder.create_application(*request, today.year)
         for request in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000))
         if is_full_demo
     ]
     for cost, (_label, _nature, paid, *parts) in zip(
-        services.service(GrantsService).detail(renewed_main).costs, _EXPENSES, strict=True
+        app.service(GrantsService).detail(renewed_main).costs, _EXPENSES, strict=True
     ):
         builder.save_expense(
             cost.label,
@@ -99,7 +100,7 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
     builder.record_steps(
         renewed_main, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096"
     )
-    if services.service(GrantsService).detail(renewed_main).row.step(GrantStepKind.CONVENTION).done_on:
+    if app.service(GrantsService).detail(renewed_main).row.step(GrantStepKind.CONVENTION).done_on:
         builder.attach_placeholder(
             renewed_main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {today.year}-096"
         )
@@ -115,8 +116,8 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
         builder.save_expense(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.STATUTES, "Statuts")
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, f"Budget {today.year}")
-    services.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
-    services.service(GrantsService).set_step_dates(
+    app.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
+    app.service(GrantsService).set_step_dates(
         SetGrantStepDates(subsidy_id=green, kind=GrantStepKind.REQUEST, due_on=today + timedelta(days=75))
     )
     if is_full_demo:
@@ -130,10 +131,10 @@ def create_demo_grants(services: Any, profile: DemoProfile, today: date, *, is_f
 class _DemoGrantBuilder:
     """Create demo grants from amounts in euros; one euro is ``units`` of the association's currency."""
 
-    def __init__(self, services: Any, today: date, units: int) -> None:
-        self._services, self._service, self._today, self._units = (
-            services,
-            services.service(GrantsService),
+    def __init__(self, app: Application, today: date, units: int) -> None:
+        self._app, self._service, self._today, self._units = (
+            app,
+            app.service(GrantsService),
             today,
             Decimal(units),
         )
@@ -236,5 +237,5 @@ class _DemoGrantBuilder:
     ) -> None:
         """Attach a placeholder PDF to a step of a grant."""
         self._service.attach_contents(
-            subsidy_id, step, document_kind, [(f"{title}.pdf", build_placeholder_pdf(self._services, title))]
+            subsidy_id, step, document_kind, [(f"{title}.pdf", build_placeholder_pdf(self._app, title))]
         )

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date, datetime, time, timedelta
-from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import previous_working_day
 from secretariat.core.locale_formatting import format_day_month
@@ -18,13 +18,13 @@ from secretariat.features.newsletter.rules import BlockKind, monday_of_week, sta
 from secretariat.features.newsletter.service import NewsletterService
 
 
-def create_demo_tenders(services: Any, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
+def create_demo_tenders(app: Application, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
     """Create three calls for tenders, due in four weeks or more.
 
     Only domains in ``member_domains`` are used, because a small demo does not have all of them.
     """
     for rank, (title, page, domains) in enumerate(sample_names.TENDERS, start=4):
-        services.service(NewsletterService).save_tender(
+        app.service(NewsletterService).save_tender(
             SaveTender(
                 title=profile.localize(title),
                 link=f"https://marches.example/{profile.localize(page)}",
@@ -34,27 +34,27 @@ def create_demo_tenders(services: Any, profile: DemoProfile, today: date, member
         )
 
 
-def send_last_newsletter(services: Any, today: date) -> None:
+def send_last_newsletter(app: Application, today: date) -> None:
     """Record last week's newsletter as sent on Friday at ten, or on the previous working day.
 
     This week's issue starts from its content.
     """
-    week, store = monday_of_week(today) - timedelta(weeks=1), services.store
-    day = previous_working_day(week + timedelta(days=4), services.association.detail().territory)
-    friday = datetime.combine(day, time(10, 4), services.zone)
+    week, store = monday_of_week(today) - timedelta(weeks=1), app.store
+    day = previous_working_day(week + timedelta(days=4), app.association.detail().territory.value)
+    friday = datetime.combine(day, time(10, 4), app.zone)
     original_clock, store.clock = store.clock, FixedClock(friday)
     try:
         due = compute_next_assembly_date(today) - timedelta(days=2)
         greeting = sample_names.GREETING.format(day=format_day_month(due))
-        services.service(NewsletterService).set_block(
+        app.service(NewsletterService).set_block(
             SetBlock(week=week, block_id=standard_block_id(BlockKind.GREETING), text=greeting)
         )
-        letters = services.service(NewsletterService).letters(week)
+        letters = app.service(NewsletterService).letters(week)
         channels = {
             addressee.party_id: (addressee.channel,)
             for addressee in letters.addressees
             if addressee.exclusion_reason is None
         }
-        services.outbox.mark_sent(queue_mailing(services, letters, channels, enclosures=(), held_s=0))
+        app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
     finally:
         store.clock = original_clock

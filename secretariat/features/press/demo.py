@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
@@ -58,7 +59,7 @@ _EARLIER_COVERAGE = (
 )
 
 
-def create_earlier_coverage(services: Any, profile: DemoProfile, today: date) -> None:
+def create_earlier_coverage(services: Application, profile: DemoProfile, today: date) -> None:
     """Create two years of press articles that are not linked to a release."""
     media = _MEDIA[profile.territory is Territory.METROPOLE]
     for year in (compute_report_year(today) - 1, compute_report_year(today)):
@@ -72,7 +73,7 @@ def create_earlier_coverage(services: Any, profile: DemoProfile, today: date) ->
             )
 
 
-def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
+def create_demo_press(services: Application, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
     """Create press contacts, coverage and a release under embargo.
 
     Only the full demo includes key figures and a sent release.
@@ -137,7 +138,7 @@ def _build_release(start: ReleaseDefaults, profile: DemoProfile, on: date) -> Sa
     )
 
 
-def _send_release(services: Any, profile: DemoProfile, on: date) -> int:
+def _send_release(services: Application, profile: DemoProfile, on: date) -> int:
     """Create a release with the figures of its date, record it as sent, and return its id."""
     release_id = int(
         services.service(PressService).save_release(

@@ -5,13 +5,14 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.rules import DataSubjectRight
 
 
-def create_demo_privacy_request(services: Any, person: Any, today: date) -> None:
+def create_demo_privacy_request(app: Application, person: Any, today: date) -> None:
     """Record a personal data access request that was answered in time."""
-    services.privacy.save_request(
+    app.privacy.save_request(
         SaveDataRequest(
             person_id=person.person_id,
             name=person.name,

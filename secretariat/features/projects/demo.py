@@ -9,6 +9,7 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
+from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import next_working_day, previous_working_day
 from secretariat.features.association.commands import SetStatute
@@ -27,7 +28,7 @@ from secretariat.features.projects.commands import (
     ScheduleProjectReview,
     WriteOpinion,
 )
-from secretariat.features.projects.rules import Opinion, ProjectProgress
+from secretariat.features.projects.rules import ProjectProgress
 from secretariat.features.projects.service import ProjectsService
 
 _FRANCS_PER_EURO = 120  # approximate
@@ -110,7 +111,7 @@ _NEW = _SampleProject("Données ouvertes des transports", "Publier les horaires 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _LabelCommitteeSimulator:
-    services: Any
+    app: Application
     body_id: int
     rapporteurs: Sequence[Any]
     firms: Iterator[Any]
@@ -119,8 +120,8 @@ class _LabelCommitteeSimulator:
     @contextmanager
     def freeze_clock(self, day: date, hour: int = 17) -> Iterator[None]:
         """Set the store's clock to the given date and hour within the block."""
-        store = self.services.store
-        original_clock, store.clock = store.clock, FixedClock(datetime.combine(day, time(hour), self.services.zone))
+        store = self.app.store
+        original_clock, store.clock = store.clock, FixedClock(datetime.combine(day, time(hour), self.app.zone))
         try:
             yield
         finally:
@@ -129,7 +130,7 @@ class _LabelCommitteeSimulator:
     def create_project(self, sample: _SampleProject, call: str, closes_on: date, partner: str = "") -> int:
         """Save a sample project's application and return its id."""
         budget = Decimal(sample.budget_thousands * 1000 * self.rate)
-        project_id: int = self.services.service(ProjectsService).save_project(
+        project_id: int = self.app.service(ProjectsService).save_project(
             SaveProject(
                 title=sample.title,
                 summary=sample.summary,
@@ -150,7 +151,7 @@ class _LabelCommitteeSimulator:
 
         ``partner`` takes part in the second project.
         """
-        service, meeting_id = self.services.service(ProjectsService), None
+        service, meeting_id = self.app.service(ProjectsService), None
         for rank, sample in enumerate(projects):
             project_id = self.create_project(sample, call, closes_on, partner if rank == 1 else "")
             service.admit(project_id)
@@ -168,7 +169,8 @@ class _LabelCommitteeSimulator:
                 )
             )
             if sample.reasons:
-                opinion: Opinion = service.project(project_id).proposal
+                opinion = service.project(project_id).proposal
+                assert opinion is not None
                 service.write_opinion(
                     WriteOpinion(project_id=project_id, opinion=opinion, reasons=sample.reasons, advice=sample.advice)
                 )
@@ -179,19 +181,19 @@ class _LabelCommitteeSimulator:
         self, projects: Sequence[_SampleProject], call: str, held_on: date, closes_on: date, partner: str = ""
     ) -> int:
         """Simulate a meeting that votes on the projects, sign its minutes, and return its id."""
-        services, chair = self.services, self.rapporteurs[0]
+        app, chair = self.app, self.rapporteurs[0]
         with self.freeze_clock(previous_working_day(held_on - timedelta(days=22))):
             meeting_id = self.prepare_meeting(projects, call, held_on, closes_on, partner)
-        services.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
-        meeting = LiveMeetingSimulator(services=services, meeting_id=meeting_id, held_on=held_on, zone=services.zone)
-        member_ids = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
+        app.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
+        meeting = LiveMeetingSimulator(app=app, meeting_id=meeting_id, held_on=held_on, zone=app.zone)
+        member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
         required_ids = {person.person_id for person in self.rapporteurs} | {
-            recusal.party_id for vote in services.voting.resolutions(meeting_id) for recusal in vote.recused
+            recusal.party_id for vote in app.voting.resolutions(meeting_id) for recusal in vote.recused
         }
         meeting.check_in(
             sorted(member_ids, key=lambda member_id: member_id not in required_ids)[:7], meeting.time_at(9, 55)
         )
-        services.live_meeting.open_meeting(
+        app.live_meeting.open_meeting(
             OpenLiveMeeting(
                 meeting_id=meeting_id,
                 chair_id=chair.person_id,
@@ -200,40 +202,40 @@ class _LabelCommitteeSimulator:
                 at=meeting.time_at(10, 5),
             )
         )
-        for rank, vote in enumerate(services.voting.resolutions(meeting_id)):
+        for rank, vote in enumerate(app.voting.resolutions(meeting_id)):
             meeting.vote(vote.id, meeting.time_at(10, 25) + timedelta(minutes=20 * rank), against=rank % 2)
-        services.live_meeting.close_meeting(meeting_id, meeting.time_at(12, 0))
+        app.live_meeting.close_meeting(meeting_id, meeting.time_at(12, 0))
         meeting.write_minutes(chair.name)
-        services.minute_book.sign(meeting_id, held_on + timedelta(days=3))
+        app.minute_book.sign(meeting_id, held_on + timedelta(days=3))
         return meeting_id
 
     def send_notifications(self, meeting_id: int, held_on: date) -> None:
         """Issue a meeting's attestations and record the letters to the applicants as sent."""
-        services = self.services
+        app = self.app
         with self.freeze_clock(held_on):
-            services.service(ProjectsService).issue_attestations(meeting_id)
-            letters = services.service(ProjectsService).build_notifications(meeting_id)
+            app.service(ProjectsService).issue_attestations(meeting_id)
+            letters = app.service(ProjectsService).build_notifications(meeting_id)
             channels = {
                 addressee.party_id: (addressee.channel,)
                 for addressee in letters.addressees
                 if addressee.exclusion_reason is None
             }
             enclosures = [enclosure.key for enclosure in letters.enclosures]
-            services.outbox.mark_sent(queue_mailing(services, letters, channels, enclosures=enclosures, held_s=0))
+            app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=enclosures, held_s=0))
 
 
 def _compute_closing_date(held_on: date) -> date:
     return next_working_day(held_on + timedelta(days=10))
 
 
-def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_full_demo: bool) -> None:
+def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_full_demo: bool) -> None:
     """Give the label commission a quorum, and create its projects and meetings.
 
     Only the full demo sends notifications; otherwise last month's opinions remain to be notified.
     """
-    association, body_id = services.association.detail(), board.committees[CommitteeKind.COMMISSION]
+    association, body_id = app.association.detail(), board.committees[CommitteeKind.COMMISSION]
     since, rapporteurs = date(today.year - 3, 9, 1), [board.people[rank] for rank in RAPPORTEUR_SEATS]
-    services.association.set_statute(
+    app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.COMMISSION,
             name="quorum",
@@ -243,16 +245,16 @@ def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_ful
         )
     )
     board_party_ids = {person.organisation_id for person in board.people}
-    rows = [row for row in services.overview.rows(today) if row.state is State.ACTIVE and row.id not in board_party_ids]
+    rows = [row for row in app.overview.rows(today) if row.state is State.ACTIVE and row.id not in board_party_ids]
     reachable_ids = {
         addressee.party_id
-        for addressee in services.member_letters.build_letters([row.id for row in rows[:200]]).addressees
+        for addressee in app.member_letters.build_letters([row.id for row in rows[:200]]).addressees
         if addressee.exclusion_reason is None
     }
     firms = [row for row in rows if row.id in reachable_ids]
     step = max(1, len(firms) // 24)
     committee = _LabelCommitteeSimulator(
-        services=services,
+        app=app,
         body_id=body_id,
         rapporteurs=rapporteurs[:-1],
         firms=iter(firms[::step] * 3),
@@ -260,7 +262,7 @@ def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_ful
     )
 
     def find_working_date(days: int) -> date:
-        return previous_working_day(today + timedelta(days=days), association.territory)
+        return previous_working_day(today + timedelta(days=days), association.territory.value)
 
     former, last, coming = find_working_date(-345), find_working_date(-26), find_working_date(33)
     if is_full_demo:
@@ -268,8 +270,8 @@ def create_demo_projects(services: Any, board: DemoBoard, today: date, *, is_ful
             _FORMER, f"Innovation collaborative {former.year}", former, _compute_closing_date(former)
         )
         committee.send_notifications(meeting_id, former)
-        funded = services.service(ProjectsService).projects()[0]
-        services.service(ProjectsService).save_follow_up(
+        funded = app.service(ProjectsService).projects()[0]
+        app.service(ProjectsService).save_follow_up(
             SaveFollowUp(
                 project_id=funded.id,
                 noted_on=today - timedelta(days=8),

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.members.commands import EditMember
 
 
-def link_demo_subsidiaries(services: Any, profile: DemoProfile, board_party_ids: set[int]) -> None:
+def link_demo_subsidiaries(app: Application, profile: DemoProfile, board_party_ids: set[int]) -> None:
     """Make two member companies subsidiaries of a third. None of the three sits on the board."""
-    meeting_id = services.meetings.find(services.meetings.next_assembly_reference())
-    roll = services.meetings.roll(meeting_id).entries
+    meeting_id = app.meetings.find(app.meetings.next_assembly_reference())
+    roll = app.meetings.roll(meeting_id).entries
     voters = [entry.party_id for entry in roll if entry.may_vote and entry.college == "Entreprises"]
     parent_id, *subsidiary_ids = [voter_id for voter_id in voters if voter_id not in board_party_ids][-9::3]
     for party_id in subsidiary_ids:
-        version = services.members.member(party_id).version
-        services.members.edit_member(
+        version = app.members.member(party_id).version
+        app.members.edit_member(
             EditMember(party_id=party_id, version=version, parent_id=parent_id, territory=profile.territory)
         )

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from itertools import cycle
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
 from secretariat.features.members.rules import State
 from secretariat.features.tasks.commands import AddNote, EditObjective, SaveTask
@@ -47,7 +48,7 @@ _PLAN = (
 )
 
 
-def create_demo_notes(services: Any, people: Sequence[Any], today: date) -> None:
+def create_demo_notes(services: Application, people: Sequence[Any], today: date) -> None:
     """Create a pinned note, a phone call note with its task, and a task without a member."""
     active = {row.id for row in services.overview.rows(today) if row.state is State.ACTIVE}
     callers = (person for person in people if person.organisation_id in active)
@@ -67,7 +68,7 @@ def create_demo_notes(services: Any, people: Sequence[Any], today: date) -> None
     notes.save_task(SaveTask(text="Racheter des timbres", due_on=today + timedelta(days=9)))
 
 
-def create_demo_objectives(services: Any, people: Sequence[Any], today: date) -> None:
+def create_demo_objectives(services: Application, people: Sequence[Any], today: date) -> None:
     """Create three objectives and their tasks, assigned in turn to ``people``; funded tasks already exist."""
     notes, assignees = services.notes, cycle(people)
     existing_ids = {task.text: task.id for task in notes.tasks()}

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from random import Random
-from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import iter_monthly_dates
@@ -45,20 +45,22 @@ _DUTIES = (
 
 
 def create_demo_hours(
-    services: Any, profile: DemoProfile, board: DemoBoard, events: Mapping[int, BulkEvent], today: date
+    app: Application, profile: DemoProfile, board: DemoBoard, events: Mapping[int, BulkEvent], today: date
 ) -> None:
     """Record the volunteer hours that members gave at events and the board gave between meetings."""
     if profile.currency != "EUR":
-        services.service(VolunteeringService).set_hour_rate(
+        app.service(VolunteeringService).set_hour_rate(
             SetHourRate(since=date(today.year - 2, 1, 1), amount=Decimal(1_000))
         )
-    services.service(VolunteeringService).add_hours_in_bulk(
-        [*_iter_event_hours(services, events), *_iter_board_hours(profile, board, today)]
+    app.service(VolunteeringService).add_hours_in_bulk(
+        [*_iter_event_hours(app, events), *_iter_board_hours(profile, board, today)]
     )
 
 
-def _iter_event_hours(services: Any, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
-    joined = {row.id: row.joined_on for row in services.overview.rows() if row.state is State.ACTIVE}
+def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
+    joined: dict[int | None, date] = {
+        row.id: row.joined_on or date.min for row in app.overview.rows() if row.state is State.ACTIVE
+    }
     for event_id, event in events.items():
         day, (task, count, minutes) = event.details.starts_on, _EVENT_TASKS.get(event.details.kind, ("", 0, 0))
         attendees = [
@@ -86,17 +88,17 @@ def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> It
                     )
 
 
-def record_attendance_hours(services: Any, years: range, pending_count: int = 0) -> None:
+def record_attendance_hours(app: Application, years: range, pending_count: int = 0) -> None:
     """Record volunteer hours from meeting attendance in the given years.
 
     Args:
         pending_count: Number of the last year's latest meetings left for the user to record.
     """
     for year in years:
-        occasions = services.service(VolunteeringService).occasions(year)
+        occasions = app.service(VolunteeringService).occasions(year)
         if keys := {
             occasion.key
             for occasion in (occasions[:-pending_count] if pending_count and year == years[-1] else occasions)
             if occasion.minutes
         }:
-            services.service(VolunteeringService).record_hours(year, keys)
+            app.service(VolunteeringService).record_hours(year, keys)

@@ -83,6 +83,7 @@ def test_it_follows_an_action_its_undoing_an_import_and_a_colleague(
 
 
 def test_it_reads_again_only_what_was_written_and_records_nothing(app: Application, caillou: int) -> None:
+    app.association.set_feature_enabled("grants", False)  # grants read the tasks too
     app.search.find("caillou")
     app.notes.save_task(SaveTask(text="Commander des badges"))
     before, read = app.history(), list[int]()

@@ -30,10 +30,10 @@ from secretariat.features.dashboard.todos import iter_backup_todos, select_neare
 from secretariat.features.dashboard.ui.cards import (
     KeyFigureCard,
     RecentChangesCard,
+    TodoCard,
     UpcomingDatesCard,
     build_figure_grid,
 )
-from secretariat.features.dashboard.ui.todo_card import TodoCard
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
 from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES, TodoItem, UpcomingDate

@@ -7,9 +7,10 @@ from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from random import Random
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
+from secretariat.application import Application
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.event_and_assembly_dates import SERIES, DemoEventSeries, schedule_events
@@ -45,16 +46,14 @@ def generate_demo_events(
     return [_generate_event(random, profile, index, *entry, today, guests, city) for index, entry in enumerate(dates)]
 
 
-def record_last_training_attendance(services: Any, today: date) -> None:
+def record_last_training_attendance(app: Application, today: date) -> None:
     """Record full attendance at the year's last training, except for one person who left at noon."""
-    past_events = [
-        row for row in services.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1
-    ]
+    past_events = [row for row in app.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1]
     for event in [row for row in past_events if row.kind is EventKind.TRAINING][-1:]:
-        detail = services.attendance.detail(event.id)
+        detail = app.attendance.detail(event.id)
         present_ids = [row.id for row in detail.people if row.state is RegistrationState.PRESENT]
         for rank, hours in enumerate(detail.begun):
-            services.attendance.record_attendance(event.id, present_ids[bool(rank) :], [hours], is_present=True)
+            app.attendance.record_attendance(event.id, present_ids[bool(rank) :], [hours], is_present=True)
 
 
 def build_series_event(profile: DemoProfile, series: DemoEventSeries, day: date, city: str) -> EventFields:

@@ -10,6 +10,7 @@ from datetime import date, time, timedelta
 from random import Random
 from typing import Any
 
+from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import next_working_day
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
@@ -39,48 +40,48 @@ _BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
 
 def create_older_meetings(demo: DemoContext) -> None:
     """Create the mandates and, in a full demonstration, the meetings held before the last assembly."""
-    services, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
     report_year = compute_report_year(today)
     held_on = compute_past_assembly_date(profile, today, report_year)
-    create_demo_mandates(services, board, held_on, compute_next_assembly_date(today))
+    create_demo_mandates(app, board, held_on, compute_next_assembly_date(today))
     if demo.is_full:
         day = compute_past_assembly_date(profile, today, report_year - 1)
         former = replace(_build_assembly(board, address, day, "", 1), with_typical_agenda=False)
-        simulate_older_assembly(_create_meeting(services, former), demo.random, board)
-    _record_boards(services, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
+        simulate_older_assembly(_create_meeting(app, former), demo.random, board)
+    _record_boards(app, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
 
 
 def create_latest_meetings(demo: DemoContext) -> None:
     """Create the last assembly and the board meetings since then, with their minutes, then the upcoming meetings."""
-    services, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
     random, coming_on = demo.random, compute_next_assembly_date(today)
     held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
     president = board.people[0].name
     rank = 1 if demo.member_count <= _MAX_MEMBERS_FOR_QUORUM else 2
-    past = _create_meeting(services, _build_assembly(board, address, held_on, president, rank))
+    past = _create_meeting(app, _build_assembly(board, address, held_on, president, rank))
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
-        services.meetings.save_document(
+        app.meetings.save_document(
             SaveDocument(
                 meeting_id=past.meeting_id,
                 title=title,
-                content=build_placeholder_pdf(services, title),
+                content=build_placeholder_pdf(app, title),
                 file_name=f"{title}.pdf",
             )
         )
     simulate_assembly(past, random, board, held_on - timedelta(days=22))
-    appoint_bureau_and_co_opt(services, board, today, held_on)
-    _record_boards(services, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])
-    _hold_boards(services, random, board, address, compute_board_dates(profile, today), past.meeting_id)
-    coming = services.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
+    appoint_bureau_and_co_opt(app, board, today, held_on)
+    _record_boards(app, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])
+    _hold_boards(app, random, board, address, compute_board_dates(profile, today), past.meeting_id)
+    coming = app.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
     # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
-    formalities = services.meetings.detail(coming).agenda[-2]
-    services.meetings.remove_agenda_item(formalities.id)
+    formalities = app.meetings.detail(coming).agenda[-2]
+    app.meetings.remove_agenda_item(formalities.id)
     for title in ("Rapport moral", "Rapport d’activité", "Comptes"):
-        services.meetings.save_document(SaveDocument(meeting_id=coming, title=title))
-    prepare_next_assembly(services, board, coming, today)
+        app.meetings.save_document(SaveDocument(meeting_id=coming, title=title))
+    prepare_next_assembly(app, board, coming, today)
     next_board = _find_board_date(profile, today + timedelta(days=24))
-    services.meetings.save_meeting(_build_board_meeting(board, address, next_board))
-    services.meetings.save_meeting(
+    app.meetings.save_meeting(_build_board_meeting(board, address, next_board))
+    app.meetings.save_meeting(
         SaveMeeting(
             kind=MeetingKind.BUREAU,
             held_on=next_working_day(today + timedelta(days=12), profile.territory.value),
@@ -102,10 +103,10 @@ def compute_board_dates(profile: DemoProfile, today: date) -> list[date]:
     ]
 
 
-def _create_meeting(services: Any, meeting: SaveMeeting) -> LiveMeetingSimulator:
+def _create_meeting(app: Application, meeting: SaveMeeting) -> LiveMeetingSimulator:
     assert meeting.held_on is not None
-    meeting_id = services.meetings.save_meeting(meeting)
-    return LiveMeetingSimulator(services=services, meeting_id=meeting_id, held_on=meeting.held_on, zone=services.zone)
+    meeting_id = app.meetings.save_meeting(meeting)
+    return LiveMeetingSimulator(app=app, meeting_id=meeting_id, held_on=meeting.held_on, zone=app.zone)
 
 
 def _find_board_date(profile: DemoProfile, near: date) -> date:
@@ -129,18 +130,18 @@ def _list_quarterly_dates(demo: DemoContext) -> list[date]:
 
 
 def _record_boards(
-    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
+    app: Application, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
 ) -> None:
     for day in days:
         record_older_board_meeting(
-            _create_meeting(services, replace(_build_board_meeting(board, address, day), with_typical_agenda=False)),
+            _create_meeting(app, replace(_build_board_meeting(board, address, day), with_typical_agenda=False)),
             random,
             board,
         )
 
 
 def _hold_boards(
-    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date], assembly_id: int
+    app: Application, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date], assembly_id: int
 ) -> None:
     """Simulate four board meetings, seven weeks apart.
 
@@ -148,18 +149,18 @@ def _hold_boards(
     """
     previous_id = assembly_id
     for rank, day in enumerate(days):
-        services.minute_book.sign(previous_id, services.meetings.detail(previous_id).held_on + timedelta(days=7))
-        meeting = _create_meeting(services, _build_board_meeting(board, address, day))
+        app.minute_book.sign(previous_id, app.meetings.detail(previous_id).held_on + timedelta(days=7))
+        meeting = _create_meeting(app, _build_board_meeting(board, address, day))
         meeting_id = meeting.meeting_id
         simulate_board_meeting(meeting, random, board, rank)
         if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
-            services.minute_book.approve(previous_id, meeting_id)
+            app.minute_book.approve(previous_id, meeting_id)
         if rank <= _LAST_SEALED_RANK:
-            services.minute_book.seal(previous_id)
+            app.minute_book.seal(previous_id)
         previous_id = meeting_id
         if rank == 1:
-            first = services.decisions.decisions(open_only=True)[-1]
-            services.decisions.close(first.id, "Convention signée.", on=day)
+            first = app.decisions.decisions(open_only=True)[-1]
+            app.decisions.close(first.id, "Convention signée.", on=day)
 
 
 def _build_assembly(

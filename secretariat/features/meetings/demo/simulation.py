@@ -9,6 +9,7 @@ from random import Random
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS, DemoBoard
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
@@ -53,7 +54,7 @@ _ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
 class LiveMeetingSimulator:
     """Run one demo meeting, with times in the association's time zone."""
 
-    services: Any
+    app: Application
     meeting_id: int
     held_on: date
     zone: ZoneInfo
@@ -72,7 +73,7 @@ class LiveMeetingSimulator:
             )
             for rank, party_id in enumerate(party_ids)
         ]
-        self.services.live_meeting.check_in_all(self.meeting_id, arrivals)
+        self.app.live_meeting.check_in_all(self.meeting_id, arrivals)
 
     def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0, votes: int = 0) -> int:
         """Record a show of hands and return the number of votes present.
@@ -80,7 +81,7 @@ class LiveMeetingSimulator:
         All votes are in favour except ``against`` and ``abstentions``, each capped at a quarter. With ``votes`` 0, the
         votes present are counted.
         """
-        voting = self.services.voting
+        voting = self.app.voting
         voting.open_vote(resolution_id, at)
         votes = votes or voting.vote_detail(resolution_id).votes_present
         against, abstentions = min(against, votes // 4), min(abstentions, votes // 4)
@@ -91,23 +92,24 @@ class LiveMeetingSimulator:
 
     def write_minutes(self, chaired_by: str) -> None:
         """Generate the minutes: save an empty text, which recording the convocation details then fills in."""
-        self.services.meetings.save_minutes(
+        self.app.meetings.save_minutes(
             SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
         )
-        sent_on = self.services.meetings.detail(self.meeting_id).convened_on
-        self.services.minutes.record_external_convocation(
+        sent_on = self.app.meetings.detail(self.meeting_id).convened_on
+        assert sent_on is not None
+        self.app.minutes.record_external_convocation(
             RecordExternalConvocation(meeting_id=self.meeting_id, sent_on=sent_on, channel=Channel.EMAIL)
         )
 
 
 def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, convened_on: date) -> None:
     """Simulate an assembly: about sixty check-ins, proxies, departures, resolutions and a two-round election."""
-    services, meeting_id = meeting.services, meeting.meeting_id
+    app, meeting_id = meeting.app, meeting.meeting_id
     chair = board.people[0]
     election_id, candidates = _prepare_election(meeting, board, convened_on)
-    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
-    services.meetings.convene(meeting_id, on=convened_on)
-    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+    resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
+    app.meetings.convene(meeting_id, on=convened_on)
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     random.shuffle(voters)
     if chair.organisation_id in voters:
         voters.remove(chair.organisation_id)
@@ -119,7 +121,7 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
     )
     givers = rest[: min(_PROXIES, len(rest) // 3)]
     for rank, giver in enumerate(givers):
-        services.proxies.record(
+        app.proxies.record(
             RecordProxy(
                 meeting_id=meeting_id,
                 giver_id=giver,
@@ -130,13 +132,13 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
         )
     excused = rest[len(givers) : len(givers) + _EXCUSED]
     if excused:
-        services.meetings.record_presences(
+        app.meetings.record_presences(
             tuple(excused), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
         )
     meeting.check_in(remote_ids, meeting.time_at(18, 12), ParticipationMode.REMOTE)
     late = in_room_ids[-2:]
     meeting.check_in(in_room_ids[:-2], meeting.time_at(18, 14))
-    services.live_meeting.open_meeting(
+    app.live_meeting.open_meeting(
         OpenLiveMeeting(
             meeting_id=meeting_id,
             chair_id=in_room_ids[0] if in_room_ids[0] == chair.organisation_id else None,
@@ -147,7 +149,7 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
         )
     )
     for text in (*ASSEMBLY_NOTES, _OBJECTIVES_NOTE):
-        services.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=text))
+        app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=text))
     meeting.check_in(late, meeting.time_at(18, 44))
     dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
     votes = 0
@@ -158,27 +160,27 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
         if rank in (2, 4):
             hour, votes = at + timedelta(minutes=4), 0
             leaver, holder = in_room_ids[-3 - rank], in_room_ids[-4 - rank] if rank == 4 else None
-            services.live_meeting.check_out(
+            app.live_meeting.check_out(
                 MeetingCheckOut(meeting_id=meeting_id, party_id=leaver, holder_id=holder, at=hour)
             )
     _simulate_election(meeting, election_id, candidates, meeting.time_at(19, 58))
-    services.live_meeting.check_out(
+    app.live_meeting.check_out(
         MeetingCheckOut(meeting_id=meeting_id, party_id=remote_ids[-1], at=meeting.time_at(20, 16))
     )
-    services.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 24))
+    app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 24))
     meeting.write_minutes(chair.name)
 
 
 def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, rank: int) -> None:
     """Simulate a board meeting with a few absences, a proxy, votes and two decisions to follow up."""
-    services, meeting_id = meeting.services, meeting.meeting_id
-    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
-    services.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
-    member_ids = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
+    app, meeting_id = meeting.app, meeting.meeting_id
+    resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
+    app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
+    member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
     chair_id = board.people[0].person_id
     absent = random.sample([member_id for member_id in member_ids if member_id != chair_id], k=5)
     present = [member_id for member_id in member_ids if member_id not in absent]
-    services.proxies.record(
+    app.proxies.record(
         RecordProxy(
             meeting_id=meeting_id,
             giver_id=absent[0],
@@ -187,11 +189,11 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
             received_at=meeting.time_at(9, 30) - timedelta(days=1),
         )
     )
-    services.meetings.record_presences(
+    app.meetings.record_presences(
         (absent[1],), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
     )
     meeting.check_in(present, meeting.time_at(11, 52))
-    services.live_meeting.open_meeting(
+    app.live_meeting.open_meeting(
         OpenLiveMeeting(
             meeting_id=meeting_id,
             chair_id=chair_id,
@@ -200,13 +202,13 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
             at=meeting.time_at(12, 4),
         )
     )
-    services.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=BOARD_NOTES[rank % len(BOARD_NOTES)]))
+    app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=BOARD_NOTES[rank % len(BOARD_NOTES)]))
     for position, resolution_id in enumerate(resolutions):
         meeting.vote(
             resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
         )
     for position, (text, days, horizon) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
-        services.decisions.save_decision(
+        app.decisions.save_decision(
             SaveDecision(
                 meeting_id=meeting_id,
                 text=text,
@@ -215,41 +217,41 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
                 horizon=DecisionHorizon(horizon),
             )
         )
-    services.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))
+    app.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))
     meeting.write_minutes(board.people[0].name)
 
 
 def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
     """Simulate a short assembly with just over a third of the voters and a few resolutions."""
-    services, meeting_id, chair = meeting.services, meeting.meeting_id, board.people[0].name
+    app, meeting_id, chair = meeting.app, meeting.meeting_id, board.people[0].name
     for title in FORMER_AGENDA:
         text = get_standard_resolution_text(guess_subject(title), MeetingKind.ORDINARY)
-        services.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
-    resolutions = services.voting.create_resolutions_from_agenda(meeting_id)
-    services.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=22))
-    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
+    resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
+    app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=22))
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     meeting.check_in(random.sample(voters, k=len(voters) * 3 // 8), meeting.time_at(18, 10))
-    services.live_meeting.open_meeting(
+    app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair, secretary=SECRETARY, at=meeting.time_at(18, 35))
     )
     votes = 0
     for rank, resolution_id in enumerate(resolutions):
         votes = meeting.vote(resolution_id, meeting.time_at(19, 15 * rank), abstentions=rank, votes=votes)
-    services.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
+    app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
     meeting.write_minutes(chair)
     _sign_and_approve(meeting)
 
 
 def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
     """Record a board meeting's attendance and brief minutes, without any vote."""
-    meetings, meeting_id, chair = meeting.services.meetings, meeting.meeting_id, board.people[0]
+    meetings, meeting_id, chair = meeting.app.meetings, meeting.meeting_id, board.people[0]
     meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
     others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
     meeting.check_in((chair.person_id, *random.sample(others, k=random.randint(9, 12))), meeting.time_at(11, 52))
-    meeting.services.live_meeting.open_meeting(
+    meeting.app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair.name, secretary=SECRETARY, at=meeting.time_at(12, 0))
     )
-    meeting.services.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
+    meeting.app.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
     text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
     meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
     _sign_and_approve(meeting)
@@ -257,16 +259,16 @@ def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, bo
 
 def _sign_and_approve(meeting: LiveMeetingSimulator) -> None:
     """Sign and approve the minutes without sealing them, because they predate the minute book."""
-    meeting.services.minute_book.sign(meeting.meeting_id, meeting.held_on + timedelta(days=7))
-    meeting.services.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))
+    meeting.app.minute_book.sign(meeting.meeting_id, meeting.held_on + timedelta(days=7))
+    meeting.app.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))
 
 
-def prepare_next_assembly(services: Any, board: DemoBoard, meeting_id: int, today: date) -> None:
+def prepare_next_assembly(app: Application, board: DemoBoard, meeting_id: int, today: date) -> None:
     """Add resolutions, the election of the outgoing third and the first proxies to the next assembly."""
-    detail = services.meetings.detail(meeting_id)
+    detail = app.meetings.detail(meeting_id)
     item = next((row.id for row in detail.agenda if row.ballot is Ballot.SECRET), None)
     outgoing = board.get_lot_members(1)
-    election_id = services.voting.save_election(
+    election_id = app.voting.save_election(
         SaveElection(
             meeting_id=meeting_id,
             body_id=board.id,
@@ -277,13 +279,11 @@ def prepare_next_assembly(services: Any, board: DemoBoard, meeting_id: int, toda
         )
     )
     for rank, person in enumerate((*outgoing[:3], *board.others[-4:])):
-        _add_candidate(services, election_id, person, today - timedelta(days=2 + rank))
-    services.voting.create_resolutions_from_agenda(meeting_id)
-    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+        _add_candidate(app, election_id, person, today - timedelta(days=2 + rank))
+    app.voting.create_resolutions_from_agenda(meeting_id)
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     for rank, giver in enumerate(voters[5:8]):
-        services.proxies.record(
-            RecordProxy(meeting_id=meeting_id, giver_id=giver, holder_id=voters[rank], dated_on=today)
-        )
+        app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=giver, holder_id=voters[rank], dated_on=today))
 
 
 def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_on: date) -> tuple[int, list[int]]:
@@ -291,10 +291,10 @@ def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_
 
     Returns (election id, candidate ids).
     """
-    services = meeting.services
-    agenda = services.meetings.detail(meeting.meeting_id).agenda
+    app = meeting.app
+    agenda = app.meetings.detail(meeting.meeting_id).agenda
     elected = board.get_lot_members(ELECTED_LOT)
-    election_id = services.voting.save_election(
+    election_id = app.voting.save_election(
         SaveElection(
             meeting_id=meeting.meeting_id,
             body_id=board.id,
@@ -307,13 +307,13 @@ def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_
     )
     people = (*elected, *board.others[-2:])
     return election_id, [
-        _add_candidate(services, election_id, person, convened_on + timedelta(days=rank))
+        _add_candidate(app, election_id, person, convened_on + timedelta(days=rank))
         for rank, person in enumerate(people)
     ]
 
 
-def _add_candidate(services: Any, election_id: int, person: Any, on: date) -> int:
-    candidate_id: int = services.voting.save_candidate(
+def _add_candidate(app: Application, election_id: int, person: Any, on: date) -> int:
+    candidate_id: int = app.voting.save_candidate(
         SaveCandidate(
             election_id=election_id,
             person_id=person.person_id,
@@ -327,9 +327,9 @@ def _add_candidate(services: Any, election_id: int, person: Any, on: date) -> in
 
 def _simulate_election(meeting: LiveMeetingSimulator, election_id: int, candidates: list[int], at: datetime) -> None:
     """Fill all seats but one in the first round, and the last one in the second, after a withdrawal."""
-    voting = meeting.services.voting
+    voting = meeting.app.voting
     seats = len(candidates) - 2
-    ballots = meeting.services.live_meeting.snapshot(meeting.meeting_id).votes
+    ballots = meeting.app.live_meeting.snapshot(meeting.meeting_id).votes
     expressed = ballots - 2
     shares = [*(expressed * (88 - 5 * rank) // 100 for rank in range(seats - 1)), expressed * 44 // 100]
     votes = dict(zip(candidates, (*shares, expressed * 31 // 100, expressed * 12 // 100), strict=True))

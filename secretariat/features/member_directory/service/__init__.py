@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date
 from pathlib import Path
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.member_directory import member_export, queries
-from secretariat.features.member_directory.member_export import ExportColumn
+from secretariat.features.member_directory import queries
 from secretariat.features.member_directory.queries import member_inspector_data
 from secretariat.features.member_directory.queries.member_change_history import describe_party_changes
 from secretariat.features.member_directory.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.member_export import ExportColumn, MemberExportResult
 
 R = TypeVar("R")
 
@@ -50,16 +52,16 @@ class MemberOverviewService(BaseService):
 
     def export_members(
         self, target: Path, search: str = "", progress: Progress | None = None, only: Collection[int] | None = None
-    ) -> member_export.MemberExportResult:
+    ) -> MemberExportResult:
         """Export members as a re-importable table or as vCards (.vcf).
 
         Args:
             only: Party ids to export; by default all members that match ``search``.
         """
+        from secretariat.features.member_directory.member_export import export_members
+
         with self._store.read() as unit:
-            return member_export.export_members(
-                unit.session, target, self._today(unit), search=search, progress=progress, only=only
-            )
+            return export_members(unit.session, target, self._today(unit), search=search, progress=progress, only=only)
 
     def export_rows(
         self,
@@ -70,4 +72,6 @@ class MemberOverviewService(BaseService):
         progress: Progress | None = None,
     ) -> int:
         """Write the given columns and rows to a table file, in order, and return the row count."""
-        return member_export.export_rows(target, columns, rows, title=title, progress=progress)
+        from secretariat.features.member_directory.member_export import export_rows
+
+        return export_rows(target, columns, rows, title=title, progress=progress)

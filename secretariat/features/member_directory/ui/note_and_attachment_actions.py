@@ -18,7 +18,6 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.features.member_directory.ui.member_activity_timeline import MemberTimelineView
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
@@ -169,6 +168,8 @@ class MemberNotesController(QObject):
         if line.route is not None:
             self._context.go_to(line.route)
         elif line.message is not None:
+            from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
+
             open_sent_message(self._page, self._context, line.message)
         elif line.files and line.note is None:
             self._open_file(line.files[0])

@@ -30,7 +30,7 @@ from secretariat.core.routes import (
     UnmergeRoute,
     UnreachableMembersRoute,
 )
-from secretariat.features.mail.ui.shared.message_dialogs import open_member_messages, open_sent_message
+from secretariat.features.mail.rows import MessageRow
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.features.member_directory.rows import (
     AttendedRow,
@@ -260,7 +260,7 @@ class MembersPage(BaseMembersPage):
         inspector.add_contact_requested.connect(actions.add_contact)
         inspector.contact_requested.connect(actions.edit_contact)
         inspector.occasion_requested.connect(self._open_occasion)
-        inspector.message_requested.connect(lambda message: open_sent_message(self, self.context, message))
+        inspector.message_requested.connect(self._open_message)
         inspector.all_messages_requested.connect(self._show_all_messages)
         inspector.copied.connect(lambda text: self.context.notify(_("Copied: {text}", text=text)))
         self.page_layout.compact_changed.connect(self.footer_controller.update_counts)
@@ -474,8 +474,15 @@ class MembersPage(BaseMembersPage):
     def refresh_counts(self) -> None:
         self._count_timer.start()
 
+    def _open_message(self, message: MessageRow) -> None:
+        from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
+
+        open_sent_message(self, self.context, message)
+
     def _show_all_messages(self) -> None:
         if self.member is not None:
+            from secretariat.features.mail.ui.shared.message_dialogs import open_member_messages
+
             open_member_messages(self, self.context, self.member.detail.id, self.member.detail.name)
 
     def _open_occasion(self, row: AttendedRow) -> None:

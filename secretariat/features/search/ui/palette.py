@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
@@ -13,21 +13,54 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.routes import LogCallRoute
 from secretariat.features.search.rows import SearchResult
-from secretariat.features.search.ui.palette_action_matching import PaletteAction
+from secretariat.features.search.ui.palette_actions import PaletteAction
 from secretariat.features.search.ui.palette_controller import PaletteController, PaletteResults
 from secretariat.features.search.ui.palette_items import PaletteItem
 from secretariat.features.search.ui.preview_panel import WIDTH, SearchPreviewPanel
-from secretariat.features.search.ui.results_layout import PaletteResultsLayout
-from secretariat.features.search.ui.results_view import PaletteResultsView
-from secretariat.features.search.ui.shortcut_hints import PaletteKeyHints, build_key_hint
+from secretariat.features.search.ui.results_view import PaletteResultsLayout, PaletteResultsView
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.widgets.basic_controls import ThemedIcon, column, divider_line, label, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel
+
+
+def build_key_hint(key: str, description: str) -> QWidget:
+    """Build a widget with a key cap and its description."""
+    return wrap_layout(row(KeyCap(key), label(description, "small"), spacing=6))
+
+
+class PaletteKeyHints(QWidget):
+    """Show the key hints, with a ``status`` label on the right."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        enter = pgettext("key", "Enter")
+        self._hints = {
+            "choose": build_key_hint("Up+Down", pgettext("key", "choose")),
+            "read": build_key_hint("→", pgettext("key", "read the passage")),
+            "know": build_key_hint("→", pgettext("key", "what to know")),
+            "back": build_key_hint("←", pgettext("key", "back to the answers")),
+            "open": build_key_hint(enter, pgettext("key", "open")),
+            "record": build_key_hint(enter, pgettext("key", "open the record")),
+            "call": build_key_hint("Ctrl+Return", pgettext("key", "note the call")),
+            "copy": build_key_hint("Ctrl+C", pgettext("key", "copy")),
+            "empty": build_key_hint("Esc", pgettext("key", "clear")),
+            "leave": build_key_hint("Esc", _("Close").lower()),
+        }
+        self.status = label("", "small")
+        self.setLayout(row(*self._hints.values(), None, self.status, spacing=18, margins=(20, 10)))
+        self.show_keys(())
+
+    def show_keys(self, names: Collection[str]) -> None:
+        """Show only the key hints with these names."""
+        for name, widget in self._hints.items():
+            if widget.isHidden() == (name in names) or not self.isVisible():
+                widget.setVisible(name in names)
+
 
 _MAX_WIDTH, _MIN_HEIGHT, _MAX_HEIGHT, _TOP, _EDGE = 1_040, 320, 660, 36, 24
 _NARROW = 1_100

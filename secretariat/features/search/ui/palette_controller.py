@@ -16,7 +16,7 @@ from secretariat.core.search_query import parse_search_query
 from secretariat.features.search.rows import SearchResults
 from secretariat.features.search.rules import MatchQuality
 from secretariat.features.search.service import RESULTS_PER_GROUP
-from secretariat.features.search.ui.palette_action_matching import (
+from secretariat.features.search.ui.palette_actions import (
     DynamicPaletteActions,
     PaletteAction,
     collect_palette_actions,
@@ -27,7 +27,7 @@ from secretariat.features.search.ui.palette_action_matching import (
     match_palette_actions,
 )
 from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSection, build_palette_sections
-from secretariat.features.search.ui.results_layout import PaletteResultsLayout
+from secretariat.features.search.ui.results_view import PaletteResultsLayout
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import MenuCommand
 from secretariat.ui.actions import act

@@ -14,7 +14,7 @@ from secretariat.core.search_excerpts import HighlightedText, highlight_matches
 from secretariat.core.search_query import SearchQuery
 from secretariat.features.search.rows import SearchResult, SearchResults
 from secretariat.features.search.rules import MatchQuality, compute_group_rank
-from secretariat.features.search.ui.palette_action_matching import PaletteAction
+from secretariat.features.search.ui.palette_actions import PaletteAction
 from secretariat.hookspecs.search import SearchGroup, SearchRank
 
 _ICONS = {

@@ -1,25 +1,227 @@
-"""Show the palette's scrollable list of headings and two-line results, with matches highlighted."""
+"""Lay out and paint the palette's rows, repainting only those that changed."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import enum
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from datetime import date
+from functools import cache, lru_cache
+from math import ceil
+from typing import NamedTuple, cast
 
-from PySide6.QtCore import QEvent, Qt, Signal
-from PySide6.QtGui import QMouseEvent, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import QAbstractScrollArea, QFrame
+from PySide6.QtCore import QEvent, QPointF, QRect, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QMouseEvent, QPainter, QPaintEvent, QResizeEvent, QTextLayout
+from PySide6.QtWidgets import QAbstractScrollArea, QFrame, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.search.ui.incremental_repaint import DrawItem, compute_dirty_rect, paint_draw_items
+from secretariat.core.locale_formatting import format_number
 from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSection
-from secretariat.features.search.ui.results_layout import (
-    RESULT_HEADING_HEIGHT,
-    RESULT_ROW_HEIGHT,
-    RESULTS_PADDING,
-    PaletteResultsLayout,
-    ResultsViewport,
-)
 from secretariat.ui import theme
+from secretariat.ui.icons import icon_pixmap
+
+_LINE_HEIGHT, _EDGE, _INSET, _ICON_LEFT, _TEXT_LEFT = 18, 8, 12, 20, 48
+
+
+RESULT_ROW_HEIGHT, RESULT_HEADING_HEIGHT, RESULTS_PADDING = 42, 26, 6
+_BLEED = 2  # pixels by which a glyph may overflow its box
+_CORNER = 6
+
+FontSpec = tuple[str, int]
+"""A step of the type scale, and a weight or 0 for the default."""
+
+
+class DrawLayer(enum.IntEnum):
+    """Kind of draw item, in painting order."""
+
+    BACKGROUND = 0
+    MARK = 1
+    ICON = 2
+    WORDS = 3
+
+
+class DrawItem(NamedTuple):
+    """Hold a rectangle in logical pixels, its colour ``token`` and any icon name or shaped text."""
+
+    layer: DrawLayer
+    left: int
+    top: int
+    width: int
+    height: int
+    token: str
+    content: str | _ShapedLine = ""
+
+
+class _ShapedLine:
+    """Hold a text elided to a width and shaped once."""
+
+    def __init__(self, text: str, font: FontSpec, width: int) -> None:
+        face = theme.current().font(*font)
+        self._text = QFontMetrics(face).elidedText(text.replace("\n", " "), Qt.TextElideMode.ElideRight, width)
+        self._layout = QTextLayout(self._text, face)
+        self._layout.setCacheEnabled(True)
+        self._layout.beginLayout()
+        self.shaped = self._layout.createLine()
+        self._layout.endLayout()
+        self.width, self.height = ceil(self.shaped.naturalTextWidth()), round(self.shaped.height())
+        self.prefix_width = cache(self._measure_prefix)
+
+    def _measure_prefix(self, letters: int) -> int:
+        """Return the width in pixels of the first characters."""
+        units = len(self._text[:letters].encode("utf-16-le", "surrogatepass")) // 2
+        return round(cast(tuple[float, int], self.shaped.cursorToX(units))[0])
+
+
+@lru_cache(512)
+def _shape_line(text: str, font: FontSpec, width: int, _size: int) -> _ShapedLine:
+    return _ShapedLine(text, font, width)
+
+
+def build_text_item(
+    text: str, font: FontSpec, token: str, left: int, top: int, width: int, height: int, *, is_right: bool = False
+) -> DrawItem:
+    """Build the draw item for one line of text, elided and vertically centred in a rectangle."""
+    line = _shape_line(text, font, width, theme.current().px(100))
+    return DrawItem(DrawLayer.WORDS, left + (width - line.width) * is_right, top, line.width, height, token, line)
+
+
+def iter_highlight_items(text_item: DrawItem, spans: Iterable[tuple[int, int]]) -> Iterator[DrawItem]:
+    """Yield a highlight rectangle for each (start, end) character span of a text item."""
+    line = cast(_ShapedLine, text_item.content)
+    for start, end in spans:
+        left = line.prefix_width(start) if start else 0
+        yield DrawItem(
+            DrawLayer.MARK,
+            text_item.left + left,
+            text_item.top + 1,
+            line.prefix_width(end) - left,
+            text_item.height - 2,
+            "warn_soft",
+        )
+
+
+def compute_dirty_rect(items: Collection[DrawItem]) -> tuple[int, int, int, int]:
+    """Return the (left, top, width, height) that encloses the draw items, with a margin for glyphs."""
+    left, top = min(item.left for item in items) - _BLEED, min(item.top for item in items) - _BLEED
+    right, bottom = max(item.left + item.width for item in items), max(item.top + item.height for item in items)
+    return left, top, right + _BLEED - left, bottom + _BLEED - top
+
+
+def paint_draw_items(widget: QWidget, clip: QRect, items: Iterable[DrawItem]) -> None:
+    """Paint the background and the draw items within a rectangle of an opaque widget."""
+    look, painter = theme.current(), QPainter(widget)
+    x, y, clip_width, clip_height = cast(tuple[int, int, int, int], clip.getRect())
+    painter.fillRect(clip, look.color("surface"))
+    for layer, left, top, width, height, token, content in sorted(items, key=lambda item: item.layer):
+        if not (-width - _BLEED < left - x < clip_width + _BLEED and -height - _BLEED < top - y < clip_height + _BLEED):
+            continue
+        if isinstance(content, _ShapedLine):
+            painter.setPen(look.color(token))
+            content.shaped.draw(painter, QPointF(left, top + (height - content.height + 1) // 2))
+        elif layer is DrawLayer.ICON:
+            painter.drawPixmap(left, top, icon_pixmap(content, token, width, widget.devicePixelRatioF()))
+        elif layer is DrawLayer.BACKGROUND and not (left + _CORNER <= x and x + clip_width <= left + width - _CORNER):
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(look.color(token))
+            painter.drawRoundedRect(left, top, width, height, _CORNER, _CORNER)
+        else:
+            painter.fillRect(left, top, width, height, look.color(token))
+    painter.end()
+
+
+class ResultsViewport(NamedTuple):
+    """Hold the selected and hovered row indexes (or -1), and the scroll offset and size in logical pixels."""
+
+    selected: int
+    hovered: int
+    scroll_offset: int
+    width: int
+    height: int
+    today: date
+
+
+class PaletteResultsLayout:
+    """Stack result sections vertically; ``has_see_all`` adds a link to the heading of truncated groups."""
+
+    def __init__(self, sections: Sequence[PaletteSection], *, has_see_all: bool = True) -> None:
+        self.sections, self.has_see_all = sections, has_see_all
+        self.hits: list[PaletteItem] = []
+        # (top, height, section for a heading or index of an item)
+        self.rows: list[tuple[int, int, PaletteSection | int]] = []
+        look, top = theme.current(), RESULTS_PADDING
+        for section in sections:
+            for row in (
+                *([section] if section.heading else ()),
+                *range(len(self.hits), len(self.hits) + len(section.hits)),
+            ):
+                self.rows.append((top, look.px(RESULT_HEADING_HEIGHT if row is section else RESULT_ROW_HEIGHT), row))
+                top += self.rows[-1][1]
+            self.hits += section.hits
+        self.height = top + RESULTS_PADDING if self.rows else 0
+
+    def get_row_top(self, index: int) -> int:
+        """Return the y position of the result with this index, or 0 if there is none."""
+        return next((top for top, _height, row in self.rows if row == index), 0)
+
+    def has_more(self, section: PaletteSection) -> bool:
+        """Return whether a section's heading shows « Tout voir »."""
+        return self.has_see_all and section.count > len(section.hits)
+
+    def build_draw_items(self, viewport: ResultsViewport) -> set[DrawItem]:
+        """Build the draw items of the headings and rows visible in the viewport."""
+        return set(self._iter_visible_items(viewport))
+
+    def _iter_visible_items(self, viewport: ResultsViewport) -> Iterator[DrawItem]:
+        line_height = theme.current().px(_LINE_HEIGHT)
+        for top, height, row in self.rows:
+            if -height < (top := top - viewport.scroll_offset) < viewport.height:
+                if isinstance(row, PaletteSection):
+                    yield from self._iter_heading_items(row, top + 2, height - 2, viewport.width)
+                else:
+                    yield from self._iter_row_items(row, top, height, viewport, line_height)
+
+    def _iter_heading_items(self, section: PaletteSection, top: int, height: int, width: int) -> Iterator[DrawItem]:
+        text, font, right = section.heading, ("small", 600), width - _EDGE - _INSET
+        if section.count > len(section.hits):
+            text = _(
+                "{group} · {shown} of {total}", group=text, shown=len(section.hits), total=format_number(section.count)
+            )
+        yield build_text_item(text, font, "text2", _ICON_LEFT, top, right - _ICON_LEFT, height)
+        if self.has_more(section):
+            yield build_text_item(
+                _("See all"), font, "accent_text", _ICON_LEFT, top, right - _ICON_LEFT, height, is_right=True
+            )
+
+    def _iter_row_items(
+        self, index: int, top: int, height: int, viewport: ResultsViewport, line_height: int
+    ) -> Iterator[DrawItem]:
+        width, today = viewport.width, viewport.today
+        hit, text_width, middle = self.hits[index], width - _EDGE - _INSET - _TEXT_LEFT, top + (height - 1) // 2
+        if index in (viewport.selected, viewport.hovered):
+            background = "selected" if index == viewport.selected else "hover"
+            yield DrawItem(DrawLayer.BACKGROUND, _EDGE, top, width - 2 * _EDGE, height, background)
+        yield DrawItem(DrawLayer.ICON, _ICON_LEFT, middle - 7, 16, 16, "text2", hit.icon)
+        if side_note := hit.format_side_note(today):
+            yield (
+                right := build_text_item(
+                    side_note, ("small", 0), "text2", _TEXT_LEFT, top, text_width, height, is_right=True
+                )
+            )
+            text_width -= right.width + 16
+        top = middle + 1 - (line_height if hit.detail.text else line_height // 2)
+        for highlighted, step, token in ((hit.title, "bodym", "text"), (hit.detail, "small", "text2")):
+            if highlighted.text:
+                piece = build_text_item(
+                    highlighted.text,
+                    (step, 0),
+                    "text3" if hit.is_greyed else token,
+                    _TEXT_LEFT,
+                    top,
+                    text_width,
+                    line_height,
+                )
+                yield from (piece, *iter_highlight_items(piece, highlighted.marks))
+            top += line_height
 
 
 class PaletteResultsView(QAbstractScrollArea):

@@ -25,8 +25,8 @@ from secretariat.core.routes import (
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
+from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dashboard.ui.page import HomePage
-from secretariat.features.dashboard.ui.todo_card import TodoRow
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog

@@ -13,7 +13,7 @@ import pytest
 
 from secretariat.core.routes import MembersRoute
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.dashboard.ui.todo_card import TodoCard
+from secretariat.features.dashboard.ui.cards import TodoCard
 from secretariat.features.dues.service import DuesService
 from secretariat.features.events.service import EventsService
 from secretariat.features.meetings.planning.service import MeetingPlanningService

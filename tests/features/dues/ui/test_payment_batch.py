@@ -17,7 +17,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.routes import DuesRoute, EventRoute, HomeRoute, LateDuesRoute, MemberRoute, NewPaymentRoute
 from secretariat.db.store import Store
 from secretariat.features.accounting.rows import ClosingIssueKind
-from secretariat.features.dashboard.ui.todo_card import TodoRow
+from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView

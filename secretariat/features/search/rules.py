@@ -1,7 +1,4 @@
-"""Translate a search query into SQLite FTS5 expressions, ordered by match quality.
-
-The columns are ``whole`` (a name or number as one word), ``title``, ``text``, ``about`` and ``dial``.
-"""
+"""Rank the groups of search results, and build the full-text expressions of a query."""
 
 from __future__ import annotations
 
@@ -11,8 +8,38 @@ from typing import NamedTuple
 
 from secretariat.core.search_query import Phrase, QueryTerm, QueryWord, SearchQuery
 from secretariat.core.search_words import generate_word_forms
-from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.search import SearchGroup
+
+
+class MatchQuality(enum.IntEnum):
+    """Quality of a match, best first."""
+
+    IS = 0  # the query is exactly the name, number or date
+    NAMED = 1  # the name contains the words
+    QUOTED = 2  # the text contains the words as a phrase
+    SAYS = 3  # the text contains the words
+    NEAR = 4  # the entry contains synonyms
+
+
+_DEFAULT_ORDER = {group: index for index, group in enumerate(SearchGroup)}
+_PRIORITY_GROUPS = (SearchGroup.PHONES, SearchGroup.ACTIONS, SearchGroup.PEOPLE)
+
+
+def compute_group_rank(group: SearchGroup, quality: MatchQuality) -> tuple[int, int]:
+    """Return the sort key of a result group, given the quality of its best match.
+
+    Title matches come before text matches: « règlement intérieur » lists that document before the minutes that mention
+    it.
+    """
+    default_rank = _DEFAULT_ORDER[group]
+    if group is SearchGroup.ACTIONS:
+        return (0 if quality <= MatchQuality.NAMED else 2, default_rank)
+    if quality <= MatchQuality.NAMED and group in _PRIORITY_GROUPS:
+        return (1, default_rank)
+    if quality <= MatchQuality.NAMED and group in (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.DOCUMENTS):
+        return (3, default_rank)
+    return (4 if quality <= MatchQuality.QUOTED else 5, default_rank)
+
 
 _MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
 

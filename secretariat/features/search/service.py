@@ -23,10 +23,9 @@ from secretariat.db.store import Store
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.search import queries
-from secretariat.features.search.queries import caller_briefing
+from secretariat.features.search.index import SearchIndex
 from secretariat.features.search.rows import CallerBriefingLine, SearchResult, SearchResults
 from secretariat.features.search.rules import MatchQuality, compute_group_rank
-from secretariat.features.search.service.fts_index import SearchIndex
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchGroup
 
 RESULTS_PER_GROUP = 5
@@ -134,7 +133,7 @@ class SearchService(BaseService):
     def caller_briefing(self, party_id: int, person_id: int | None = None) -> tuple[CallerBriefingLine, ...]:
         """Return the facts to know when a member, or its contact ``person_id``, phones."""
         with self._store.read() as unit:
-            return caller_briefing.load_caller_briefing(
+            return queries.load_caller_briefing(
                 unit.session, party_id, person_id, self._store.clock.now(), self._today(unit)
             )
 
