@@ -32,7 +32,7 @@ from sqlalchemy import func, select
 
 import secretariat.features.dues.service.declared_headcounts
 import secretariat.features.events.service.participant_import
-import secretariat.features.grants.service.expenses
+import secretariat.features.grants.service
 import secretariat.features.members.importing.service
 import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
@@ -51,7 +51,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess
 from secretariat.db.checksum import compute_checksum_in_worker
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands.scales_and_headcounts import RecordHeadcounts
+from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.evoting.service import EvotingService
@@ -283,7 +283,7 @@ def _headcounts(app: Application) -> Taker:
 
 TAKERS = {
     secretariat.features.events.service.participant_import: _tickets,
-    secretariat.features.grants.service.expenses: _expenses,
+    secretariat.features.grants.service: _expenses,
     secretariat.features.dues.service.declared_headcounts: _headcounts,
 }
 

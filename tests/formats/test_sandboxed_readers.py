@@ -13,7 +13,7 @@ import pytest
 import secretariat.core.disk_backed_map
 import secretariat.features.accounting.documents
 import secretariat.features.association.ui.logo_and_signatory_settings
-import secretariat.features.grants.documents.dossier_bundle
+import secretariat.features.grants.documents
 import secretariat.features.mail.service.enqueue_pause_and_withdraw
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
@@ -125,7 +125,7 @@ OWN = {
         "messages written here a moment ago, in a file without a name"
     ),
     secretariat.selftest: "PDFs written here",
-    secretariat.features.grants.documents.dossier_bundle: "writes an archive, and reads none",
+    secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
     secretariat.ui.shell.help_and_about_dialogs: "names libraries",
     secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were chosen",

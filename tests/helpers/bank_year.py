@@ -12,9 +12,10 @@ from random import Random
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
 from secretariat.features.bank.rules.matching_engine import propose_matches
-from secretariat.features.bank.rules.matching_input_types import (
+from secretariat.features.bank.rules.matching_types import (
+    BankLineShare,
+    BankMatchProposal,
     BankMovement,
     MatchableDue,
     MatchableMember,
@@ -22,6 +23,7 @@ from secretariat.features.bank.rules.matching_input_types import (
     MatchingContext,
     PastMatch,
     UnmatchedDeposit,
+    build_category_share,
 )
 
 YEAR = 2027

@@ -20,7 +20,7 @@ from secretariat.core.routes import (
     NewsletterRoute,
     StatutesRoute,
 )
-from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
+from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
 from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
@@ -29,8 +29,7 @@ from secretariat.features.events.ui.participant_import.dialog import Participant
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
-from secretariat.features.grants.ui.attachments import GrantFilesDialog
-from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.outbox_actions import (
     MarkSentDialog,

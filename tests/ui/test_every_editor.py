@@ -17,25 +17,22 @@ import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
-import secretariat.features.accounting.ui.unlock_and_accounts_dialogs
+import secretariat.features.accounting.ui.export_and_lock_page
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
 import secretariat.features.committees.ui.shared.mandates_page
-import secretariat.features.dues.ui.campaign_controller
+import secretariat.features.dues.ui.campaign_actions
 import secretariat.features.dues.ui.due_and_payment_side_forms
-import secretariat.features.dues.ui.due_menu
 import secretariat.features.dues.ui.payment_batch
 import secretariat.features.dues.ui.scale_editor
 import secretariat.features.events.ui.editor
 import secretariat.features.events.ui.event_settings
 import secretariat.features.events.ui.lifecycle_export_print_actions
 import secretariat.features.events.ui.registration_and_ticket_forms
-import secretariat.features.grants.ui.application_and_step_forms
-import secretariat.features.grants.ui.expense_form
-import secretariat.features.grants.ui.questionnaire_and_report_forms
+import secretariat.features.grants.ui.forms
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
 import secretariat.features.meetings.ui.decision_follow_up_forms
@@ -86,15 +83,13 @@ from secretariat.features.charters.models import CharterSignature
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.dues.commands import (
+    AdjustDuesToHeadcounts,
     CallDues,
     CallMissingDues,
-    RecordDebtorNote,
-    RecordPayment,
-)
-from secretariat.features.dues.commands.scales_and_headcounts import (
-    AdjustDuesToHeadcounts,
     LinkScaleResolution,
+    RecordDebtorNote,
     RecordHeadcounts,
+    RecordPayment,
     SimulateScale,
 )
 from secretariat.features.dues.models import Scale
@@ -110,7 +105,7 @@ from secretariat.features.events.commands.tickets_and_participant_import import 
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -722,33 +717,33 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"name_0": "Étudiant", "late": False},
     ),
     (
-        secretariat.features.grants.ui.application_and_step_forms,
+        secretariat.features.grants.ui.forms,
         lambda window: show_awarded_grant(window).edit_record(),
         {"funder": "État"},
         {"asked": "130000"},
     ),
     (
-        secretariat.features.grants.ui.application_and_step_forms,
+        secretariat.features.grants.ui.forms,
         rare_forms.make_grant_step_opener("decision"),
         {"due_on": "demain"},
         {"granted": "110000"},
     ),
     (
-        secretariat.features.grants.ui.application_and_step_forms,
+        secretariat.features.grants.ui.forms,
         rare_forms.make_grant_step_opener("convention"),
         {"reference": "C-1"},
         {"gap_percent": "33"},
     ),
-    (secretariat.features.grants.ui.application_and_step_forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
-    (secretariat.features.grants.ui.expense_form, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+    (secretariat.features.grants.ui.forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    (secretariat.features.grants.ui.forms, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
     (
-        secretariat.features.grants.ui.questionnaire_and_report_forms,
+        secretariat.features.grants.ui.forms,
         lambda window: open_grant_answers_form(view := show_awarded_grant(window), view.dossier),
         {"places": "Niort"},
         {"reached": "Trente élus"},
     ),
     (
-        secretariat.features.accounting.ui.unlock_and_accounts_dialogs,
+        secretariat.features.accounting.ui.export_and_lock_page,
         rare_forms.open_account_numbers,
         {"512000": "512100"},
         {"530000": "531000"},
@@ -843,8 +838,8 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 
 ELSEWHERE = {
-    secretariat.features.dues.ui.campaign_controller: "steps, nothing typed",
-    secretariat.features.dues.ui.due_menu: "a step, nothing typed",
+    secretariat.features.dues.ui.campaign_actions: "steps, nothing typed",
+    secretariat.features.dues.ui.due_and_payment_side_forms: "a step, nothing typed",
     secretariat.features.dues.ui.payment_batch: (
         "a line that was just typed: refused when the payment is no longer the same"
     ),

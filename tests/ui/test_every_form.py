@@ -22,20 +22,19 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-import secretariat.features.bank.ui.split_editor
+import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
-from secretariat.features.accounting.ui.period_field import PeriodField
+from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
-from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
-from secretariat.features.dues.ui.payment_batch_optional_fields import OtherMemberLine
+from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
-from secretariat.features.dues.ui.scale_bracket_editor import BracketRow
+from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
 from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
@@ -85,7 +84,7 @@ ELSEWHERE = {
 }
 MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
-    secretariat.features.bank.ui.split_editor._ShareEditor: "test_bank.py: shares, with a double click",
+    secretariat.features.bank.ui.line_match_pane._ShareEditor: "test_bank.py: shares, with a double click",
     BracketRow: "sent with the form of the scale",
     PaymentPanel: "in the form of that file",
     OtherMemberLine: "sent with the row of the pile",

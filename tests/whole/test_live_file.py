@@ -35,8 +35,8 @@ import secretariat.features.charters.ui.page
 import secretariat.features.dues.service.letters
 import secretariat.features.evoting.files
 import secretariat.features.evoting.ui.export_import_dialog
-import secretariat.features.grants.service.dossier_files_and_answers
-import secretariat.features.grants.ui.attachments
+import secretariat.features.grants.service
+import secretariat.features.grants.ui.dossier_dialog
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
@@ -120,7 +120,7 @@ OPENERS = {
     secretariat.db.engines_and_file_checks: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
-    secretariat.features.grants.service.dossier_files_and_answers: "a new file, made by replacing",
+    secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.files: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
@@ -135,7 +135,7 @@ OPENERS = {
     secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
     secretariat.features.search.ui.open_document: "a new copy of a document",
     secretariat.ui.design_tokens_and_stylesheet: "the colours and the style of the program",
-    secretariat.features.grants.ui.attachments: "a new copy of a paper of a subsidy",
+    secretariat.features.grants.ui.dossier_dialog: "a new copy of a paper of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
 READING = {"read_bytes", "read_text", "write_bytes", "write_text"}

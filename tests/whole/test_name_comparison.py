@@ -9,7 +9,7 @@ from importlib import import_module
 import pytest
 
 import secretariat.core.text_normalization
-import secretariat.features.bank.cli.statements
+import secretariat.features.bank.cli
 import secretariat.features.dues.cli.scales_and_headcounts
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.voter_matching
@@ -52,7 +52,7 @@ ON_THE_SPOT = re.compile(
 ALLOWED = {
     secretariat.core.text_normalization: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
-    secretariat.features.bank.cli.statements: 1,
+    secretariat.features.bank.cli: 1,
     secretariat.features.member_directory.cli.lists_and_filters: 1,
     secretariat.features.dues.cli.scales_and_headcounts: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,

@@ -44,7 +44,7 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @COMMIT_VALIDATORS.implement(FEATURE)
 def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.accounting.period_lock_check import check_period_unlocked
+    from secretariat.features.accounting.commit_hooks import check_period_unlocked
 
     check_period_unlocked(unit)
 

@@ -9,8 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
-from secretariat.features.accounting.rules.journal_entries import AccountingEntry
+from secretariat.features.accounting.rules.journal_entries import AccountingEntry, DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory

@@ -22,7 +22,7 @@ from secretariat.features.accounting.rows import (
     PeriodDueRow,
 )
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.association.rules import Territory
 

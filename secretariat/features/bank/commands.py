@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.accounting.rules.bank_lines import MatchKind
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.rules.matching_types import BankLineShare
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

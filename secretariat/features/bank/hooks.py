@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.bank.service.statement_removal import check_no_shared_lines
+    from secretariat.features.bank.service import check_no_shared_lines
 
     check_no_shared_lines(unit, changes)
 
@@ -53,9 +53,9 @@ def _find_closing_issues(session: Session, history: MoneyHistory, accounts: Peri
 
 
 def _add_commands(commands: Any) -> None:
-    from secretariat.features.bank.cli import statements
+    from secretariat.features.bank import cli
 
-    statements.add_commands(commands)
+    cli.add_commands(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands))

@@ -7,8 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.bank.rules import StatementFinding
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal
-from secretariat.features.bank.rules.matching_input_types import BankMovement
+from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,14 +18,14 @@ from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, StatementImportResult
 from secretariat.features.bank.rules import FindingKind
-from secretariat.features.bank.rules.match_proposal_types import (
+from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
+    BankMovement,
     Clue,
     MatchProof,
     merge_ticket_shares,
 )
-from secretariat.features.bank.rules.matching_input_types import BankMovement
 from secretariat.formats.statements.statement_types import StatementQuestion
 
 QUESTIONS = {

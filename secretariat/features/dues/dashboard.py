@@ -29,9 +29,9 @@ from secretariat.core.routes import (
 )
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow
-from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
-from secretariat.features.dues.rows.declared_headcounts import HeadcountTally
+from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
 from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
+from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL

@@ -124,13 +124,13 @@ def _read_listed_payments(session: Session, table: ParsedTable, keys: Sequence[s
 
 
 def _add_commands(commands: Any) -> None:
-    from secretariat.features.dues.cli import deposit_slips, dues, letters, payments, scales_and_headcounts
+    from secretariat.features.dues.cli import dues, payments, scales_and_headcounts
 
     dues.add_commands(commands)
     scales_and_headcounts.add_commands(commands)
     payments.add_commands(commands)
-    deposit_slips.add_commands(commands)
-    letters.add_commands(commands)
+    payments.add_deposit_slip_commands(commands)
+    dues.add_letter_commands(commands)
 
 
 CLI_COMMANDS.add(

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit
     from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
-    from secretariat.features.dues.rows.scales import AssemblyVotes
+    from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.mail.rows import Enclosure
 
 BANK_MATCHES: Hook[Callable[[], Select[int | None, int | None, int | None]]] = Hook()

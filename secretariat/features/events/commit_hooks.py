@@ -10,7 +10,7 @@ from sqlalchemy import func, or_, select, tuple_
 
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.period_lock_check import check_external_payments_unlocked
+from secretariat.features.accounting.commit_hooks import check_external_payments_unlocked
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.date_warnings import format_date_warning
 from secretariat.features.events import queries

@@ -18,12 +18,19 @@ from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.grants.rules import DOSSIER_STEPS, PAYMENT_STEPS, AidType, ExpenseCategory, GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
-from secretariat.features.grants.service import GrantsService
+from secretariat.features.grants.rules import (
+    DOSSIER_STEPS,
+    PAYMENT_STEPS,
+    AidType,
+    ExpenseCategory,
+    GrantDocumentKind,
+    GrantStepKind,
+)
 
 if TYPE_CHECKING:
+    from secretariat.application import Application
     from secretariat.features.grants.rows import GrantRow
+    from secretariat.features.grants.service import GrantsService
 
 
 def add_commands(commands: Any) -> None:
@@ -79,7 +86,7 @@ def list_grants(context: CommandContext, arguments: Any) -> None:
     """Print the grants with their status, and the totals of each year."""
     from secretariat.features.grants import text as grants_text
 
-    overview = context.app.service(GrantsService).overview()
+    overview = _get_service(context.app).overview()
     if arguments.json:
         echo_json({"subsidies": [_serialize_grant(row) for row in overview.rows], "years": overview.totals})
     elif not overview.rows:
@@ -106,7 +113,7 @@ def list_deadlines(context: CommandContext, arguments: Any) -> None:
     """Print the grant deadlines that are overdue or fall within 60 days."""
     from secretariat.features.grants.text import format_deadline_task
 
-    rows = context.app.service(GrantsService).deadlines()
+    rows = _get_service(context.app).deadlines()
     if arguments.json:
         echo_json(
             [
@@ -132,9 +139,9 @@ def list_deadlines(context: CommandContext, arguments: Any) -> None:
 def show_grant(context: CommandContext, arguments: Any) -> None:
     """Print a grant with its expenses, warnings and required documents."""
     from secretariat.features.grants import text as grants_text
-    from secretariat.features.grants.text.dossier_checklist import format_document_readiness
+    from secretariat.features.grants.text import format_document_readiness
 
-    grant_dossier = context.app.service(GrantsService).dossier(arguments.id)
+    grant_dossier = _get_service(context.app).dossier(arguments.id)
     detail, row = grant_dossier.detail, grant_dossier.detail.row
     if arguments.json:
         echo_json(
@@ -195,7 +202,7 @@ def add_grant(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.service(GrantsService).save_grant(
+        _get_service(context.app).save_grant(
             SaveGrant(
                 funder=arguments.funder,
                 action=arguments.name,
@@ -222,7 +229,7 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
     )
 
     service, kind, amount = (
-        context.app.service(GrantsService),
+        _get_service(context.app),
         GrantStepKind(arguments.kind),
         _parse_optional_amount(context, arguments.amount),
     )
@@ -282,7 +289,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
     from secretariat.core.text_normalization import name_key
     from secretariat.features.grants.commands import SaveGrantExpense
 
-    detail = context.app.service(GrantsService).detail(arguments.id)
+    detail = _get_service(context.app).detail(arguments.id)
     shares = [share.rpartition("=")[::2] for share in arguments.shares]
     if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
         raise UserError(N_("Write each share as “Salon=30”."))
@@ -299,7 +306,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
     _echo_result(
         context,
         arguments,
-        context.app.service(GrantsService).save_expense(
+        _get_service(context.app).save_expense(
             SaveGrantExpense(
                 subsidy_id=detail.row.id,
                 id=existing.id if existing else None,
@@ -317,7 +324,7 @@ def save_grant_expense(context: CommandContext, arguments: Any) -> None:
 
 def attach_grant_files(context: CommandContext, arguments: Any) -> None:
     """Attach files to a step of a grant."""
-    service = context.app.service(GrantsService)
+    service = _get_service(context.app)
     step_kind = GrantStepKind(arguments.step) if arguments.step else service.detail(arguments.id).row.dossier_step
     service.attach_files(arguments.id, step_kind, GrantDocumentKind(arguments.paper), arguments.files)
     _echo_result(context, arguments, arguments.id)
@@ -328,10 +335,16 @@ def export_grant_dossier(context: CommandContext, arguments: Any) -> None:
     target = check_document_path(
         arguments.target, ending=".pdf" if arguments.target.lower().endswith(".pdf") else ".zip"
     )
-    missing = context.app.service(GrantsService).save_dossier(
+    missing = _get_service(context.app).save_dossier(
         arguments.id, target, GrantStepKind(arguments.step) if arguments.step else None
     )
     if arguments.json:
         echo_json({"file": str(target), "to_supply": missing})
     else:
         echo("\n".join((_("“{name}” saved", name=target.name), *missing)))
+
+
+def _get_service(app: Application) -> GrantsService:
+    from secretariat.features.grants.service import GrantsService  # --help must not load the database
+
+    return app.service(GrantsService)

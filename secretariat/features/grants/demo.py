@@ -19,8 +19,7 @@ from secretariat.features.grants.commands import (
     SaveGrantInstalment,
     SetGrantStepDates,
 )
-from secretariat.features.grants.rules import ExpenseCategory, GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
+from secretariat.features.grants.rules import GAP_KEY_PREFIX, ExpenseCategory, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (

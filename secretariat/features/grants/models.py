@@ -15,8 +15,7 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     ownerless_tables,
 )
-from secretariat.features.grants.rules import GAP_PERCENT, AidType, ExpenseCategory, GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.rules import GAP_PERCENT, AidType, ExpenseCategory, GrantDocumentKind, GrantStepKind
 
 
 class Funder(Record):

@@ -23,11 +23,11 @@ from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.rules import RECOVERY_FEE, compute_late_penalty
-from secretariat.features.invoices.service import InvoicesService
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.dues.rows.invoices import InvoiceRow
+    from secretariat.features.invoices.service import InvoicesService
 
 _RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
 
@@ -68,7 +68,7 @@ def add_commands(commands: Any) -> None:
 
 def list_invoices(context: CommandContext, arguments: Any) -> None:
     """Print the invoices and credit notes, optionally of one year."""
-    rows = context.app.service(InvoicesService).invoices().rows
+    rows = _get_service(context.app).invoices().rows
     _echo_invoices(context.app, [row.id for row in rows if arguments.year in (None, row.issued_on.year)], arguments)
 
 
@@ -79,30 +79,26 @@ def issue_invoices(context: CommandContext, arguments: Any) -> None:
     app = context.app
     dues = [find_due_by_reference(app, reference) for reference in arguments.references]
     due_ids = tuple(due.id for due in dues)
-    taxation = arguments.tax or next(
-        (row.taxation for row in reversed(app.service(InvoicesService).invoices().rows)), None
-    )
+    taxation = arguments.tax or next((row.taxation for row in reversed(_get_service(app).invoices().rows)), None)
     if taxation is None:
         raise UserError(N_("Say with --tax how dues are taxed: your accountant knows."))
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
-    _echo_invoices(app, app.service(InvoicesService).issue_invoices(command), arguments)
-    if warning := format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), command.taxation):
+    _echo_invoices(app, _get_service(app).issue_invoices(command), arguments)
+    if warning := format_undeliverable_invoice_warning(dues, _get_service(app).invoices(), command.taxation):
         echo_error(warning)
 
 
 def credit_invoice(context: CommandContext, arguments: Any) -> None:
     """Cancel an invoice with a credit note."""
     command = CreditInvoice(id=_find_invoice(context.app, arguments.number).id, reason=arguments.reason)
-    _echo_invoices(context.app, (context.app.service(InvoicesService).credit_invoice(command),), arguments)
+    _echo_invoices(context.app, (_get_service(context.app).credit_invoice(command),), arguments)
 
 
 def print_invoice(context: CommandContext, arguments: Any) -> None:
     """Write an invoice or a credit note as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     invoice = _find_invoice(context.app, arguments.number)
-    context.app.service(InvoicesService).write_invoice(
-        invoice.id, target, ConsoleProgress(), is_updated=arguments.updated
-    )
+    _get_service(context.app).write_invoice(invoice.id, target, ConsoleProgress(), is_updated=arguments.updated)
     echo_saved(target, as_json=arguments.json)
 
 
@@ -114,7 +110,7 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.due_id)
     if not (invoice.is_active and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
         raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
-    currency_unit = get_currency(app.service(InvoicesService).invoices().currency)
+    currency_unit = get_currency(_get_service(app).invoices().currency)
     amount = compute_late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
     if arguments.json:
         echo_json(
@@ -144,16 +140,14 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
 
 
 def _find_invoice(app: Application, number: str) -> InvoiceRow:
-    invoice = next(
-        (row for row in app.service(InvoicesService).invoices().rows if row.number == number.strip().upper()), None
-    )
+    invoice = next((row for row in _get_service(app).invoices().rows if row.number == number.strip().upper()), None)
     if invoice is None:
         raise NotFoundError(N_("No invoice has the number “{number}”: look at “invoices list”."), number=number)
     return invoice
 
 
 def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None:
-    book, wanted_ids = app.service(InvoicesService).invoices(), set(ids)
+    book, wanted_ids = _get_service(app).invoices(), set(ids)
     rows = [row for row in book.rows if row.id in wanted_ids]
     if arguments.json:
         echo_json_rows(
@@ -174,3 +168,9 @@ def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None
             for row in rows
         ],
     )
+
+
+def _get_service(app: Application) -> InvoicesService:
+    from secretariat.features.invoices.service import InvoicesService  # --help must not load the database
+
+    return app.service(InvoicesService)

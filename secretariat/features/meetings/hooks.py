@@ -73,7 +73,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.committees.rows import CommitteeWarning
-    from secretariat.features.dues.rows.scales import AssemblyVotes
+    from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext

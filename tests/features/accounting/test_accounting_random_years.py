@@ -20,10 +20,10 @@ from secretariat.db.store import Store
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.rules import PeriodLockedError
-from secretariat.features.accounting.rules.bank_discrepancy import compute_bank_discrepancy
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.bank.queries.closing_checks import compute_bank_discrepancy
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues import commands
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal

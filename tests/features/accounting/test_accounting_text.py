@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.text import format_balance_term, format_closing_issue
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.rules import PaymentMethod

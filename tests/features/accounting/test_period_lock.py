@@ -20,11 +20,11 @@ from secretariat.db.model_base import Record
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.accounting.commands import UnlockAccounts
+from secretariat.features.accounting.commit_hooks import LOCKED_TABLES
 from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.features.accounting.period_lock_check import LOCKED_TABLES
 from secretariat.features.accounting.rules import LockedDateError, PeriodLockedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.accounting.service.period_locks import InvalidLockDateError
+from secretariat.features.accounting.service import InvalidLockDateError
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordPayment
 from secretariat.features.dues.models import DepositSlip, Due, DueLine, Instalment, Invoice, Payment, Refund

@@ -12,14 +12,15 @@ from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_proposal_types import build_category_share, needs_explicit_choice
 from secretariat.features.bank.rules.matching_engine import propose_matches
-from secretariat.features.bank.rules.matching_input_types import (
+from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     ExpectedTicketPayment,
     MatchingContext,
     PastMatch,
     UnmatchedDeposit,
+    build_category_share,
+    needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_shares_summary

@@ -18,8 +18,7 @@ from secretariat.features.bank.importing import AmbiguousAccountError, Unanswere
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
-from secretariat.features.bank.service import BankService
-from secretariat.features.bank.service.statement_removal import LineStillMatchedError, SharedLinesError
+from secretariat.features.bank.service import BankService, LineStillMatchedError, SharedLinesError
 from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
 from secretariat.formats.sandboxed_readers import open_statement
 from secretariat.formats.table_types import UnreadableFileError

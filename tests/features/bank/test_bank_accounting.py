@@ -18,8 +18,7 @@ from secretariat.features.accounting.rules.bank_lines import BankCategory, Match
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.service import BankService
-from secretariat.features.bank.service.match_recording import AlreadyMatchedError
+from secretariat.features.bank.service import AlreadyMatchedError, BankService
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason

@@ -10,8 +10,7 @@ from sqlalchemy import text
 
 from secretariat.application import Application
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.bank.service import BankService
-from secretariat.features.bank.service.match_recording import AlreadyMatchedError
+from secretariat.features.bank.service import AlreadyMatchedError, BankService
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.workstations import other_workstation

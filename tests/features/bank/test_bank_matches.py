@@ -15,10 +15,8 @@ from secretariat.features.accounting.bank_matches import PaymentReversedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare, build_category_share
-from secretariat.features.bank.service import BankService
-from secretariat.features.bank.service.match_recording import AlreadyMatchedError
-from secretariat.features.bank.service.reconciliation import LineNotMatchedError
+from secretariat.features.bank.rules.matching_types import BankLineShare, build_category_share
+from secretariat.features.bank.service import AlreadyMatchedError, BankService, LineNotMatchedError
 from secretariat.features.bank.text import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.models import DepositSlip

@@ -10,22 +10,20 @@ from typing import Any
 import pytest
 
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.bank.rules.match_proposal_types import (
+from secretariat.features.bank.rules.matching_engine import propose_matches
+from secretariat.features.bank.rules.matching_types import (
     PROBABLE_SCORE,
     BankMatchProposal,
-    MatchProof,
-    needs_explicit_choice,
-)
-from secretariat.features.bank.rules.matching_engine import propose_matches
-from secretariat.features.bank.rules.matching_input_types import (
     BankMovement,
     ExpectedTicketPayment,
     MatchableDue,
     MatchableMember,
     MatchablePayment,
     MatchingContext,
+    MatchProof,
     PastMatch,
     UnmatchedDeposit,
+    needs_explicit_choice,
 )
 from secretariat.features.bank.text import format_match_clue, format_match_proof
 from tests.helpers.bank_year import SimulatedBankYear, score_matching

@@ -26,7 +26,7 @@ from secretariat.features.association.rules import MeetingKind, MembershipYearKi
 from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
 from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
-from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
+from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 from secretariat.features.events.dashboard import build_events_figure, iter_event_dates, iter_event_todos
 from secretariat.features.events.rows import RegistrationCounts

@@ -11,7 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
-from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER, PastReminder
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import MessageState

@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency, check_amount
-from secretariat.features.dues.rows.debt_collection import CollectionStatus, DebtRow, DebtsDetail
-from secretariat.features.dues.rules.instalments import build_monthly_instalments
+from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
+from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 
 DAY = date(2027, 1, 31)

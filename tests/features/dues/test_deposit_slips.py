@@ -20,8 +20,11 @@ from secretariat.features.accounting.models import BankAccount, BankLine, BankMa
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
-from secretariat.features.dues.service.duplicate_payments import DuplicateChequeError
-from secretariat.features.dues.service.payments import NoFundsAvailableError, PaymentNotEditableError
+from secretariat.features.dues.service.payments import (
+    DuplicateChequeError,
+    NoFundsAvailableError,
+    PaymentNotEditableError,
+)
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.deposit_slips import cheque

@@ -11,7 +11,11 @@ from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.dues.rules import compute_vat
-from secretariat.features.dues.rules.instalments import ScheduledInstalment, compute_overdue_amount, find_next_due_date
+from secretariat.features.dues.rules.expected_payments import (
+    ScheduledInstalment,
+    compute_overdue_amount,
+    find_next_due_date,
+)
 
 FIRST = date(2027, 3, 31)
 

@@ -21,7 +21,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.importing.headcount_spreadsheet import NoHeadcountsError
-from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow
+from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow
 from secretariat.features.dues.rules import DueLineKind, DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome
 from secretariat.features.dues.rules.invoice_tax import Taxation

@@ -21,7 +21,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import DueLineKind, DuesStatus, PaymentMethod
-from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
 from secretariat.features.dues.service.payments import NoFundsAvailableError
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues

@@ -12,12 +12,12 @@ from hypothesis import strategies as st
 from secretariat.core import amount_in_words
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.money import EUR, XPF
-from secretariat.features.dues.rules.expected_payment_and_batch_total import (
+from secretariat.features.dues.rules.expected_payments import (
     ControlTotalStatus,
+    ScheduledInstalment,
     compare_control_total,
     compute_expected_amounts,
 )
-from secretariat.features.dues.rules.instalments import ScheduledInstalment
 from tests.helpers.rules.dues_allocation import charge
 
 TODAY = date(2027, 6, 1)

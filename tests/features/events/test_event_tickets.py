@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_proposal_types import MatchProof
+from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets_and_participant_import import (

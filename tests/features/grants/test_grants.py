@@ -23,7 +23,7 @@ from secretariat.features.accounting.rules.bank_lines import BankCategory, Match
 from secretariat.features.association.models import Association, StatuteText
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.rules.matching_types import BankLineShare
 from secretariat.features.bank.service import BankService
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
@@ -37,13 +37,18 @@ from secretariat.features.grants.commands import (
     SetGrantStepDates,
 )
 from secretariat.features.grants.dashboard import iter_grant_todos
-from secretariat.features.grants.queries.grant_details import load_accounts_votes
+from secretariat.features.grants.queries import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
-from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.service.base_service import GrantSettledError
-from secretariat.features.grants.text.dossier_checklist import list_dossier_warnings
+from secretariat.features.grants.rules import (
+    GAP_KEY_PREFIX,
+    AidType,
+    ExpenseCategory,
+    GrantDocumentKind,
+    GrantStatus,
+    GrantStepKind,
+)
+from secretariat.features.grants.service import GrantSettledError, GrantsService
+from secretariat.features.grants.text import list_dossier_warnings
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import MeetingState

@@ -10,11 +10,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency
+from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
     compute_assembly_delay,
     compute_grant_payment_due_date,
     compute_report_due_date,
-    shares_and_funding_limits,
 )
 
 

@@ -15,8 +15,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.grants.rules import GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import add_member

@@ -18,7 +18,7 @@ from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.models import Association
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.match_proposal_types import BankLineShare
+from secretariat.features.bank.rules.matching_types import BankLineShare
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.members.models import Party

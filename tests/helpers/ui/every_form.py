@@ -10,7 +10,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
-import secretariat.features.bank.ui.split_editor
+import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
@@ -28,21 +28,20 @@ from secretariat.core.routes import (
     NewsletterRoute,
     PersonalDataRoute,
 )
-from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
-from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_unlock_dialog
+from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_debtor_note_form,
     build_instalments_form,
 )
-from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
+from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
-from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.events.ui.editor import EventForm
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
@@ -50,9 +49,12 @@ from secretariat.features.events.ui.registration_and_ticket_forms import (
     open_ticket_payment_form,
     open_ticket_types_form,
 )
-from secretariat.features.grants.ui.application_and_step_forms import open_grant_form, open_grant_step_form
-from secretariat.features.grants.ui.expense_form import open_expense_form
-from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_answers_form
+from secretariat.features.grants.ui.forms import (
+    open_expense_form,
+    open_grant_answers_form,
+    open_grant_form,
+    open_grant_step_form,
+)
 from secretariat.features.invoices.ui import build_invoice_form
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow

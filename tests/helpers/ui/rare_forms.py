@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.core.routes import AccountingRoute, DuesRoute, PaymentRoute
-from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import open_account_numbers_dialog
+from secretariat.features.accounting.ui.export_and_lock_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
@@ -27,8 +27,11 @@ from secretariat.features.events.ui.registration_and_ticket_forms import open_ti
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
-from secretariat.features.grants.ui.questionnaire_and_report_forms import open_grant_narrative_form
+from secretariat.features.grants.ui.forms import (
+    open_grant_instalment_form,
+    open_grant_narrative_form,
+    open_grant_step_form,
+)
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form

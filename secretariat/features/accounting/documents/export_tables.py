@@ -11,7 +11,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind, PeriodAccounts
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.formats.fec_writer import FecLine

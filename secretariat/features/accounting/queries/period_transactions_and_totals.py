@@ -18,8 +18,7 @@ from secretariat.features.accounting.rows import (
     PeriodDueRow,
     PeriodPaymentRow,
 )
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm, compute_dues_balance
-from secretariat.features.accounting.rules.journal_entries import AccountingEntry
+from secretariat.features.accounting.rules.journal_entries import AccountingEntry, DuesBalanceTerm, compute_dues_balance
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.dues.models import Allocation, Due
 from secretariat.features.dues.queries import load_due_rows, load_unpaid_dues

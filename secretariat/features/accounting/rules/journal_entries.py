@@ -6,6 +6,7 @@ balances and is independent of later events. Debits are positive and credits neg
 
 from __future__ import annotations
 
+import enum
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -464,3 +465,38 @@ def _sum_by_account(amounts: Iterable[tuple[SubAccount, Decimal]]) -> AccountBal
 def _sort_postings(position: Mapping[SubAccount, Decimal]) -> tuple[tuple[SubAccount, Decimal], ...]:
     moved = (posting for posting in position.items() if posting[1])
     return tuple(sorted(moved, key=lambda posting: (posting[1] < 0, posting[0].account, posting[0].party_id or 0)))
+
+
+_PAYER_ACCOUNTS = (LedgerAccount.MEMBERS, LedgerAccount.ADVANCES, LedgerAccount.WAITING)
+
+
+class DuesBalanceTerm(enum.StrEnum):
+    """List the terms of the dues balance.
+
+    Called and received amounts are net of reductions, cancellations and bounced cheques. Advances are those received
+    less those used.
+    """
+
+    OWED_BEFORE = "owed_before"
+    CALLED = "called"
+    RECEIVED = "received"
+    ADVANCES = "advances"
+    OWED_AFTER = "owed_after"
+
+
+def compute_dues_balance(entries: Sequence[AccountingEntry]) -> dict[DuesBalanceTerm, Decimal]:
+    """Compute each term of the dues balance from a period's entries, including its opening entry."""
+    amounts = dict.fromkeys(DuesBalanceTerm, ZERO)
+    for entry in entries:
+        owed = entry.net_amount(LedgerAccount.MEMBERS)
+        amounts[DuesBalanceTerm.OWED_AFTER] += owed
+        if entry.cause is EntryCause.OPENING:
+            amounts[DuesBalanceTerm.OWED_BEFORE] += owed
+        elif entry.book is JournalCode.DUES:
+            amounts[DuesBalanceTerm.CALLED] += owed
+        elif entry.cause is not EntryCause.LINE:
+            amounts[DuesBalanceTerm.RECEIVED] -= entry.net_amount(*_PAYER_ACCOUNTS) - entry.line_suspense
+            amounts[DuesBalanceTerm.ADVANCES] -= (
+                entry.net_amount(LedgerAccount.ADVANCES, LedgerAccount.WAITING) - entry.line_suspense
+            )
+    return amounts

@@ -21,7 +21,7 @@ from secretariat.core.routes import (
 from secretariat.features.accounting.documents import get_export_extension, get_export_file_name
 from secretariat.features.accounting.documents.export_tables import AccountingTable
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import DAY
 from secretariat.features.accounting.text import (
     format_balance_term,

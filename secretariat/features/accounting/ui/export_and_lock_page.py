@@ -5,12 +5,12 @@ from __future__ import annotations
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
+from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing_and_holidays import DateTense, add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_short_date
@@ -26,10 +26,12 @@ from secretariat.core.routes import (
 )
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
+from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
 from secretariat.features.accounting.documents import write_accounting_table
 from secretariat.features.accounting.documents.export_tables import AccountingTable, build_accounting_tables
 from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.text import build_archive_name, format_accounting_period
 from secretariat.features.accounting.ui.closing_and_export_cards import (
@@ -39,16 +41,12 @@ from secretariat.features.accounting.ui.closing_and_export_cards import (
     PeriodLockCard,
     find_supporting_document,
 )
-from secretariat.features.accounting.ui.period_field import PeriodField
-from secretariat.features.accounting.ui.unlock_and_accounts_dialogs import (
-    open_account_numbers_dialog,
-    open_unlock_dialog,
-)
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.formats.eml_writer import Attachment, ComposedMail, write_mail
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT
@@ -66,10 +64,111 @@ from secretariat.ui.widgets.basic_controls import (
     make_stack,
     row,
     shortcut_hint,
+    with_accessible_name,
 )
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class PeriodField(ComboField):
+    """Offer the accounting periods in a combo box.
+
+    ``chosen`` emits the selected period; ``show_accounts`` makes that period the current one.
+    """
+
+    chosen = Signal(object)
+
+    def __init__(self, page: Page) -> None:
+        super().__init__()
+        with_accessible_name(self, _("Period"), width=220)
+        self._page = page
+        self._spans: list[AccountingPeriod] = []
+        self._current_index = 0
+        self.activated.connect(self._on_activated)
+
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
+        """List the available years and quarters, and select the period of ``accounts``."""
+        names = {span: _("Financial year {year}", year=_format_years(span)) for span in accounts.years}
+        for quarter in accounts.quarters:
+            year = next((year for year in accounts.years if year.contains(quarter.first_on)), None)
+            if year is not None:
+                rank = (quarter.first_on.month - year.first_on.month) % 12 // 3 + 1
+                names[quarter] = _("Quarter {rank} of {year}", rank=rank, year=_format_years(year))
+        names.setdefault(accounts.span, " – ".join(map(format_short_date, accounts.span)))
+        self._spans = list(names)
+        self._current_index = self._spans.index(accounts.span)
+        self.set_options(list(enumerate((*names.values(), _("Other dates…")))))
+        self.set_value(self._current_index)
+
+    def _on_activated(self, index: int) -> None:
+        if index < len(self._spans):
+            self.chosen.emit(self._spans[index])
+        else:
+            self.set_value(self._current_index)
+            self.ask_date_range()
+
+    def ask_date_range(self) -> None:
+        """Ask for a first and a last date, then emit ``chosen`` with that period."""
+        form, today, entered_spans = FormWidget(), self._page.context.today, list[AccountingPeriod]()
+        form.add("first_on", _("First day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
+        form.add("last_on", _("Last day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
+        FormDialog(
+            self._page,
+            form,
+            title=_("Period"),
+            verb=_("Show it"),
+            make=lambda values: build_accounting_period(**values),
+            send=entered_spans.append,
+            then=lambda: self.chosen.emit(entered_spans[-1]),
+            size=QSize(520, 260),
+            draft_name="period",
+        ).begin({})
+
+
+def _format_years(span: AccountingPeriod) -> str:
+    return "-".join(dict.fromkeys(str(day.year) for day in span))
+
+
+def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
+    """Ask for a reason, then unlock the displayed period and all later ones."""
+    form, first_on = FormWidget(), accounts.span.first_on
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("It stays in the history."))
+    FormDialog(
+        page,
+        form,
+        title=_("Unlock the accounts from {date} on", date=format_short_date(first_on)),
+        subtitle=_("The figures may change again: the accountant’s file will have to be sent anew."),
+        verb=_("Unlock"),
+        make=lambda values: UnlockAccounts(first_on=first_on, **values),
+        send=page.context.opened.accounting.unlock,
+        size=QSize(600, 280),
+        draft_name=f"unlocking:{first_on}",
+    ).begin({})
+
+
+def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
+    """Open the dialog that edits the number of each ledger account."""
+    form = FormWidget()
+    for account in LedgerAccount:
+        form.add(account.value, _(account.label), QLineEdit(), 4)
+    FormDialog(
+        page,
+        form,
+        title=_("Numbers of the accounts"),
+        subtitle=_("Change them only if your accountant asks you to."),
+        verb=_("Save"),
+        send=page.context.opened.accounting.set_account_numbers,
+        size=QSize(760, 600),
+        draft_name="accounts",
+        make=lambda values: SetAccountNumbers(
+            numbers={LedgerAccount(key): number for key, number in values.items()}, over=accounts.numbers
+        ),
+    ).begin({account.value: number for account, number in accounts.numbers.items()})
+
 
 _NARROW_WIDTH = 1100
 

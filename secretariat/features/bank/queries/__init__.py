@@ -12,7 +12,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
-from secretariat.features.bank.rules.matching_input_types import BankMovement
+from secretariat.features.bank.rules.matching_types import BankMovement
 
 
 def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:

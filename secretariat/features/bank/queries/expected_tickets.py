@@ -11,7 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.locale_formatting import format_list
-from secretariat.features.bank.rules.matching_input_types import ExpectedTicketPayment
+from secretariat.features.bank.rules.matching_types import ExpectedTicketPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.queries.ticket_prices_and_payments import load_registration_payments

@@ -17,8 +17,8 @@ from secretariat.features.accounting.models import BankAccount, BankLine, BankMa
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.bank.queries.expected_tickets import load_expected_ticket_payments
-from secretariat.features.bank.rules.dues_matching import MAX_GAP_DAYS
-from secretariat.features.bank.rules.matching_input_types import (
+from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
+from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     MatchableCredit,
     MatchableDue,

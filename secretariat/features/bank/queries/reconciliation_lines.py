@@ -20,9 +20,8 @@ from secretariat.features.bank.queries.matching_context import (
     select_bank_movements,
 )
 from secretariat.features.bank.rows import BankAccountDetail, BankOverview, ReconciliationLineRow, StatementRow
-from secretariat.features.bank.rules.match_proposal_types import NAMED_SCORE, BankLineShare, BankMatchProposal
 from secretariat.features.bank.rules.matching_engine import PayoutFinder, propose_matches, propose_member_matches
-from secretariat.features.bank.rules.matching_input_types import BankMovement
+from secretariat.features.bank.rules.matching_types import NAMED_SCORE, BankLineShare, BankMatchProposal, BankMovement
 from secretariat.features.dues.models import DepositSlip, Payment, Refund
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import ZERO

@@ -16,13 +16,6 @@ from operator import attrgetter
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, PAYOUT_PATTERN, BankCategory, MatchKind
-from secretariat.features.bank.rules.dues_matching import (
-    MAX_GAP_DAYS,
-    USUAL_GAP_DAYS,
-    DuesMatcher,
-    build_payment_date_clue,
-    build_recorded_payment_share,
-)
 from secretariat.features.bank.rules.line_text_parsing import (
     BOUNCE_PATTERN,
     DIRECT_DEBIT_PATTERN,
@@ -31,28 +24,34 @@ from secretariat.features.bank.rules.line_text_parsing import (
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.match_proposal_types import (
+from secretariat.features.bank.rules.match_finders import (
+    MAX_GAP_DAYS,
+    USUAL_GAP_DAYS,
+    CreditRefundMatcher,
+    DuesMatcher,
+    TicketMatcher,
+    build_payment_date_clue,
+    build_recorded_payment_share,
+    extract_ticket_number,
+)
+from secretariat.features.bank.rules.matching_types import (
     CERTAIN_SCORE,
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
+    BankMovement,
     Clue,
     ClueTopic,
+    MatchablePayment,
+    MatchingContext,
     MatchProof,
+    PastMatch,
+    UnmatchedDeposit,
     build_category_share,
     build_name_clue,
 )
-from secretariat.features.bank.rules.matching_input_types import (
-    BankMovement,
-    MatchablePayment,
-    MatchingContext,
-    PastMatch,
-    UnmatchedDeposit,
-)
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.bank.rules.refund_matching import CreditRefundMatcher
-from secretariat.features.bank.rules.ticket_matching import TicketMatcher, extract_ticket_number
 
 _MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
 _SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50

@@ -19,8 +19,7 @@ from secretariat.features.bank.rules.line_text_parsing import (
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.match_proposal_types import CERTAIN_SCORE, Clue, ClueTopic
-from secretariat.features.bank.rules.matching_input_types import MatchableDue, MatchingContext
+from secretariat.features.bank.rules.matching_types import CERTAIN_SCORE, Clue, ClueTopic, MatchableDue, MatchingContext
 
 _IDENTIFIER_SCORE, _USUAL_PAYER_SCORE, _QUOTED_SCORE, _GROUP_SCORE, _MISQUOTED_SCORE = 88, 84, 82, 66, 72
 _CONFIRMATION_BONUS, _BENEFICIARY_BONUS = 3, 7

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from decimal import Decimal
 from functools import partial
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtCore import QRectF, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.money import Currency
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.match_proposal_types import (
+from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
     build_category_share,
@@ -22,16 +24,22 @@ from secretariat.features.bank.rules.match_proposal_types import (
     needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import format_bank_amount, get_input_currency
+from secretariat.features.bank.text import (
+    format_bank_amount,
+    format_match_clue,
+    format_share_labels,
+    get_input_currency,
+)
 from secretariat.features.bank.ui.auto_matches import build_key_hints
-from secretariat.features.bank.ui.match_proposal_card import ProposalCard, build_share_row
-from secretariat.features.bank.ui.split_editor import LineSplitCard
+from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
+    Pill,
     ThemedIcon,
     button,
     clear_layout,
@@ -41,12 +49,264 @@ from secretariat.ui.widgets.basic_controls import (
     make_placeholder_edit,
     make_stack,
     row,
+    set_shown,
     show_added_widgets,
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+
+_VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
+_RING_SIZE = 48
+
+
+class _ScoreRing(QWidget):
+    """Draw a score out of 100 as a ring; the adjacent pill gives the same information as text."""
+
+    def __init__(self, score: int, tone: str) -> None:
+        super().__init__()
+        self._score, self._tone = score, tone
+        self.setFixedSize(_RING_SIZE, _RING_SIZE)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        current_theme, painter, box = theme.current(), QPainter(self), QRectF(self.rect()).adjusted(3, 3, -3, -3)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        for token, percent in (("border", 100), (f"{self._tone}_fill", self._score)):
+            painter.setPen(QPen(current_theme.color(token), 4, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap))
+            painter.drawArc(box, 90 * 16, -percent * 360 * 16 // 100)
+        painter.setPen(current_theme.color("text"))
+        painter.setFont(current_theme.font("body", 600))
+        painter.drawText(box, Qt.AlignmentFlag.AlignCenter, str(self._score))
+        painter.end()
+
+
+def build_share_row(share: BankLineShare, currency: str) -> QWidget:
+    """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
+    name, noted = format_share_labels(share)
+    left = (
+        []
+        if share.left is None
+        else [
+            label(
+                _("{amount} left", amount=format_bank_amount(share.left, currency)),
+                "small",
+                tone="warn" if share.left else "ok",
+            )
+        ]
+    )
+    return wrap_layout(
+        row(
+            Pill(share.number if share.due_id else noted),
+            (ElidedLabel(name), 1),
+            label(format_bank_amount(share.amount, currency), "strong"),
+            *left,
+            spacing=10,
+        )
+    )
+
+
+class ProposalCard(CardPanel):
+    """Show a proposal, with ``buttons`` if selected, else with its shortcut key. A click emits ``chosen``."""
+
+    chosen = Signal()
+
+    def __init__(self, proposal: BankMatchProposal, currency: str, rank: int, buttons: QWidget | None) -> None:
+        super().__init__(margins=(16, 12, 16, 12))
+        self.setProperty("chosen", buttons is not None)
+        self.setProperty("is_needed", buttons is not None)  # notices must not cover the clues
+        state = get_confidence_pill(proposal)
+        self.title = ElidedLabel(_format_title(proposal.shares), "strong")
+        key = [KeyCap(str(rank))] if buttons is None else []
+        body = column(row((self.title, 1), *key, Pill(*state)), spacing=4)
+        for share in merge_ticket_shares(proposal.shares):
+            body.addWidget(build_share_row(share, currency))
+        clues = column(spacing=4)
+        for clue in proposal.clues:
+            topic_label = label(_(clue.about.label), "small")
+            topic_label.setMinimumWidth(theme.current().px(64))
+            clue_label = ElidedLabel(format_match_clue(clue, currency), "small")
+            clues.addLayout(row(ThemedIcon(*_VERDICT_ICONS[clue.verdict], 14), topic_label, (clue_label, 1)))
+        body.addLayout(row((clues, 1), *([] if buttons is None else [(buttons, Qt.AlignmentFlag.AlignBottom)])))
+        if buttons is None:
+            self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.add(row((_ScoreRing(proposal.score, state[1]), Qt.AlignmentFlag.AlignTop), (body, 1), spacing=16))
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        self.chosen.emit()
+
+
+def _format_title(shares: Sequence[BankLineShare]) -> str:
+    first, members = shares[0], {share.party_id for share in shares if share.party_id}
+    if len(members) > 1:
+        return ngettext("Paid for {count} member", "Paid at once for {count} members", len(members))
+    if first.kind is MatchKind.BOUNCE:
+        return _("The payment of {name} came back", name=first.name)
+    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.refund_id is None:
+        return _("Refund to {name}", name=first.name)
+    if first.payment_id or first.refund_id:
+        return _("Typed already: nothing is recorded twice")
+    return " + ".join(dict.fromkeys(format_share_labels(share)[0] for share in shares))
+
+
+class _ShareEditor(QWidget):
+    """Edit one part of a bank line; the amount is entered without a sign."""
+
+    def __init__(self, share: BankLineShare, payers: Sequence[PayerRow], currency: Currency, sign: int) -> None:
+        super().__init__()
+        self._initial_share, self._sign = share, sign
+        options: list[tuple[BankCategory | None, str]] = [(None, _("Payment of dues"))] if sign > 0 else []
+        options += (
+            (category, _(category.label))
+            for category in BankCategory
+            if category.allows_amount(Decimal(sign)) or category is share.heading
+        )
+        self.kind = with_accessible_name(ComboField(options), _("What it is"), width=170)
+        self.kind.set_value(share.heading or (None if sign > 0 else BankCategory.OTHER))
+        self.member, self.description = (
+            with_accessible_name(PayerEdit(), _("Member")),
+            make_placeholder_edit(_("In a few words")),
+        )
+        self.member.set_payers(payers)
+        self.member.set_value(share.party_id)
+        self.description.setText(share.label)
+        self.amount = with_accessible_name(
+            MoneyEdit(abs(share.amount) or None, currency=currency), _("Amount"), width=120
+        )
+        self.remove = icon_button("x", _("Remove this part"))
+        self.setLayout(row(self.kind, (self.member, 1), (self.description, 1), self.amount, self.remove))
+        self.kind.currentIndexChanged.connect(lambda _index: self._update_visible_fields())
+        self._update_visible_fields()
+
+    def _update_visible_fields(self) -> None:
+        self.member.setVisible(self.kind.value() is None)
+        self.description.setVisible(self.kind.value() is not None)
+
+    def read_share(self) -> BankLineShare | None:
+        """Return the entered share, or None without an amount.
+
+        For an invalid field, focuses the field and raises ``UserError``.
+        """
+        field: QWidget = self.amount
+        try:
+            if not (amount := self.amount.checked_value()):
+                return None
+            if (heading := self.kind.value()) is not None:
+                registration_id = self._initial_share.registration_id if heading is BankCategory.EVENT else None
+                return build_category_share(amount * self._sign, heading, self.description.text())._replace(
+                    registration_id=registration_id
+                )
+            field = self.member
+            if (party_id := self.member.checked_value()) is None:
+                raise UserError(N_("Choose who pays."))
+        except UserError:
+            field.setFocus()
+            raise
+        if party_id == self._initial_share.party_id and amount <= self._initial_share.amount:
+            return self._initial_share._replace(amount=amount)
+        return BankLineShare(MatchKind.PAYMENT, amount, party_id, name=self.member.text().partition(" · ")[0])
+
+
+class LineSplitCard(CardPanel):
+    """Edit a line's shares, starting from a proposal. ``submitted`` carries them; the service validates them."""
+
+    submitted = Signal(object)
+    closed = Signal()
+
+    def __init__(
+        self,
+        line: ReconciliationLineRow,
+        shares: Sequence[BankLineShare],
+        payers: Sequence[PayerRow],
+        currency: Currency,
+    ) -> None:
+        super().__init__(_("Share otherwise"), spacing=8)
+        self.setProperty("chosen", True)
+        self._payers, self._currency = payers, currency
+        self._total, self._sign = abs(line.line.amount), 1 if line.line.amount > 0 else -1
+        self.parts: list[_ShareEditor] = []
+        self._rows, self.rest, self.problem = column(spacing=6), label("", "strong"), ResultStrip("bad")
+        self.add_button = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
+        self.save = button(_("Match"), "primary", icon="link", on=self._submit)
+        self._cancel_button = button(_("Cancel"), on=self.closed.emit)
+        self.add(
+            self._rows,
+            row(self.add_button, None, self.rest),
+            self.problem,
+            row(self.save, KeyCap("Ctrl+Return"), None, self._cancel_button),
+        )
+        editable_shares = [share for share in shares if share.party_id or share.heading]
+        for share in editable_shares or [BankLineShare(MatchKind.PAYMENT, self._total)]:
+            self._add_part(share)
+
+    def take_focus(self) -> None:
+        """Focus the first field that needs input."""
+        first = self.parts[0]
+        (first.member if first.kind.value() is None and first.member.value() is None else first.amount).setFocus()
+
+    def _compute_remainder(self) -> Decimal:
+        return self._total - sum((part.amount.value() or 0 for part in self.parts), Decimal(0))
+
+    def _add_part(self, share: BankLineShare) -> None:
+        part = _ShareEditor(share, self._payers, self._currency, self._sign)
+        self.parts.append(part)
+        self._rows.addWidget(part)
+        set_shown(part, True)
+        part.amount.value_changed.connect(lambda _amount: self._show_remainder())
+        part.remove.clicked.connect(lambda: self._remove(part))
+        order = [
+            field
+            for editor in self.parts
+            for field in (editor.kind, editor.member, editor.description, editor.amount, editor.remove)
+        ]
+        set_tab_order(self, (*order, self.add_button, self.save, self._cancel_button))
+        self._show_remainder()
+
+    def _add_rest(self) -> None:
+        self._add_part(BankLineShare(MatchKind.PAYMENT, max(self._compute_remainder(), Decimal(0))))
+        self.parts[-1].kind.setFocus()
+
+    def _remove(self, part: _ShareEditor) -> None:
+        self.add_button.setFocus()
+        self.parts.remove(part)
+        part.hide()
+        part.deleteLater()
+        self._show_remainder()
+
+    def _show_remainder(self) -> None:
+        self.rest.setText(_("Left to share: {amount}", amount=format_money(self._compute_remainder(), self._currency)))
+        theme.set_prop(self.rest, tone="warn" if self._compute_remainder() else "ok")
+        self.problem.set_result("bad", "")
+
+    def _submit(self) -> None:
+        try:
+            self.submitted.emit(tuple(filter(None, (part.read_share() for part in self.parts))))
+        except UserError as error:
+            self.problem.set_result("bad", str(error))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Make Enter move to the next field, add a part for the remainder, or submit if nothing remains."""
+        focus = self.focusWidget()
+        if event.key() == Qt.Key.Key_Escape:
+            self.closed.emit()
+        elif is_submit_key(event):
+            self.save.click()
+        elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or event.isAutoRepeat():
+            return
+        elif focus in (self.add_button, self.save, self._cancel_button):
+            focus.click()
+        elif self.parts and focus is self.parts[-1].amount:
+            (self.add_button if self._compute_remainder() > 0 else self.save).click()
+        elif later := [after for part, after in zip(self.parts, self.parts[1:], strict=False) if focus is part.amount]:
+            later[0].kind.setFocus()
+        else:
+            self.focusNextChild()
+
 
 _CATEGORY_ICONS = {
     BankCategory.GRANT: "bank",

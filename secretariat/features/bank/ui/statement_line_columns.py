@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
-from secretariat.features.bank.rules.match_proposal_types import (
+from secretariat.features.bank.rules.matching_types import (
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,
     BankMatchProposal,

@@ -24,8 +24,7 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_
 from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
-    from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow
-    from secretariat.features.dues.rows.scales import ScaleDetail
+    from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, ScaleDetail
 
 _SCALE_LINE_PATTERN = re.compile(r"(.+?)(?::([0-9]{1,7}))?=(.+)")
 _HEADCOUNT_PATTERN = re.compile(r"(.+)=([0-9]{1,7})")

@@ -11,7 +11,7 @@ from secretariat.features.association.letterhead_data import format_registered_a
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.features.dues.rows import DueRow, PaymentRow
-from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.features.dues.text import format_payment_method

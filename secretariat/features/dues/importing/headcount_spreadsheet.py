@@ -10,7 +10,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import name_key, normalize, search_key
-from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountAnswers
+from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.members.importing import cell_parsers
 from secretariat.features.members.importing.column_mapping import detect_column_mapping

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Instalment
-from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 
 LATEST = date.max
 """Date that selects the final state, including future-dated entries."""

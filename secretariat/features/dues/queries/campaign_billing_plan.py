@@ -8,19 +8,26 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, select
+from sqlalchemy import ColumnElement, case, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.column_types import Cents
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
+from secretariat.features.dues.models import Allocation, Payment
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.dues_status import is_uncalled
-from secretariat.features.dues.queries.reduction_criteria import load_reduction_criteria
 from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
 from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
 from secretariat.features.dues.rules import ZERO, Prorata, prorate_dues
-from secretariat.features.dues.rules.reductions import apply_discount, find_best_reduction
+from secretariat.features.dues.rules.reductions import (
+    ReductionCriteria,
+    apply_discount,
+    compute_group_ranks,
+    find_best_reduction,
+)
 from secretariat.features.dues.rules.scale_brackets import (
     MissingHeadcountError,
     ScaleLineRow,
@@ -28,7 +35,49 @@ from secretariat.features.dues.rules.scale_brackets import (
     group_lines_by_category,
 )
 from secretariat.features.members.models import Category, Headcount, Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules import PartyKind, State
+
+
+def load_reduction_criteria(session: Session) -> dict[int, ReductionCriteria]:
+    """Load the data that reduction rules need for active, non-honorary members, by party id.
+
+    Runs four SQL statements.
+    """
+    members = session.execute(
+        select(Party.id, Party.kind, Party.founded_on, Membership.joined_on)
+        .join(Membership, Membership.party_id == Party.id)
+        .join(Category, Category.id == Membership.category_id)
+        .where(Membership.state == State.ACTIVE, Party.is_archived.is_(False), Category.is_honorary.is_(False))
+    ).all()
+    parents = session.execute(select(Party.id, Party.parent_id).where(Party.parent_id.is_not(None)))
+    ranks = compute_group_ranks(
+        (row.id for row in sorted(members, key=lambda row: (row.joined_on or date.min, row.id))),
+        {id_: parent_id for id_, parent_id in parents if parent_id is not None},
+    )
+    rejoined_ids = set(
+        session.scalars(
+            select(Membership.party_id).group_by(Membership.party_id).having(func.count(Membership.joined_on) > 1)
+        )
+    )
+    credit_query = (
+        select(Payment.party_id, func.sum(Allocation.amount, type_=Cents), func.max(Payment.amount))
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(Allocation.due_id.is_(None), is_allocation_active())
+        .group_by(Payment.party_id)
+    )
+    prepayments = {party_id: (credit, advance) for party_id, credit, advance in session.execute(credit_query)}
+    criteria = {}
+    for id_, kind, founded_on, joined_on in members:
+        credit, advance = prepayments.get(id_, (ZERO, ZERO))
+        criteria[id_] = ReductionCriteria(
+            founded_on=founded_on,
+            is_organisation=kind is PartyKind.ORGANISATION,
+            group_rank=ranks[id_],
+            first_joined_on=None if id_ in rejoined_ids else joined_on,
+            credit=credit,
+            advance=advance,
+        )
+    return criteria
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,8 +19,7 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import lo
 from secretariat.features.dues.queries.payments_and_credits import load_credits, load_payment_rows
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rows.debt_collection import DebtRow, DebtsDetail
-from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,

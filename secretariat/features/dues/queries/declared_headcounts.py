@@ -18,7 +18,7 @@ from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.scales import load_currency, load_scale_lines
 from secretariat.features.dues.rows import CampaignRow, DueRow, DuesTotal
-from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
+from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules import ZERO, DueLineKind
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category

@@ -24,7 +24,7 @@ from secretariat.features.dues.queries.balance_sql import (
 from secretariat.features.dues.queries.invoices import is_credited
 from secretariat.features.dues.rows import DueChange, DueRow
 from secretariat.features.dues.rules import ZERO, DuesStatus, compute_single_due_status
-from secretariat.features.dues.rules.instalments import compute_overdue_amount, find_next_due_date
+from secretariat.features.dues.rules.expected_payments import compute_overdue_amount, find_next_due_date
 from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.mail.models import Mailing, Message

@@ -14,7 +14,7 @@ from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.dues.models import Campaign, Due, Instalment, Scale, ScaleLine
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.rules import Charge, DuesStatusResult, compute_dues_status
-from secretariat.features.dues.rules.instalments import find_next_due_date
+from secretariat.features.dues.rules.expected_payments import find_next_due_date
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules import ENDED
 

@@ -14,13 +14,12 @@ from secretariat.db.column_types import Cents
 from secretariat.features.dues.commands import SimulateScale
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.campaign_billing_plan import select_headcount_on
+from secretariat.features.dues.queries.campaign_billing_plan import load_reduction_criteria, select_headcount_on
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_tally
-from secretariat.features.dues.queries.reduction_criteria import load_reduction_criteria
 from secretariat.features.dues.queries.scales import load_scale_detail
 from secretariat.features.dues.rows import CampaignRow
-from secretariat.features.dues.rows.scales import DuesYearResult, ForecastDetail, ScaleDetail
+from secretariat.features.dues.rows.scales_and_headcounts import DuesYearResult, ForecastDetail, ScaleDetail
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.income_forecast import LiableMember, Tariff, compute_forecast
 from secretariat.features.members.models import Category, Membership, Party

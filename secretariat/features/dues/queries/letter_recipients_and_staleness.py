@@ -19,7 +19,7 @@ from secretariat.features.dues.queries.due_balances import load_dues_paid_by
 from secretariat.features.dues.queries.invoices import is_credited
 from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
 from secretariat.features.dues.rows import DueRow, Payer
-from secretariat.features.dues.rows.reminder_debtors import BouncedPayment, Debtor
+from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
 from secretariat.features.dues.rules import PaymentReversal
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
 from secretariat.features.mail.models import Mailing, Message

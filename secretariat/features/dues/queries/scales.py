@@ -11,7 +11,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
+from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.models import Category, Membership

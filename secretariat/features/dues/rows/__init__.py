@@ -19,7 +19,7 @@ from secretariat.features.dues.rules import (
     PaymentReversal,
     Prorata,
 )
-from secretariat.features.dues.rules.instalments import ScheduledInstalment
+from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.rows import MemberAddressee

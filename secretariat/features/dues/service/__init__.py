@@ -3,7 +3,7 @@
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.due_adjustment_and_collection import DueActions
-from secretariat.features.dues.service.reassign_payment_to_member import PaymentAssignmentActions
+from secretariat.features.dues.service.payments import PaymentAssignmentActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
 

@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.declared_headcounts import (
     load_headcount_detail,
     load_headcount_tally,
 )
-from secretariat.features.dues.rows.declared_headcounts import (
+from secretariat.features.dues.rows.scales_and_headcounts import (
     DueHeadcountRow,
     HeadcountAnswers,
     HeadcountDetail,

@@ -21,10 +21,7 @@ from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment
 from secretariat.features.dues.queries import deposit_slips_and_batches
 from secretariat.features.dues.queries.balance_sql import is_allocation_held
-from secretariat.features.dues.queries.preload_open_dues_for_payment_entry import (
-    load_payer_accounts,
-    load_payer_and_debtor_ids,
-)
+from secretariat.features.dues.queries.payments_and_credits import load_payer_accounts, load_payer_and_debtor_ids
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
@@ -35,11 +32,11 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UnpaidTicket,
 )
 from secretariat.features.dues.rules import ZERO, PaymentReversal
-from secretariat.features.dues.service.duplicate_payments import get_payer_name
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentActions,
     check_payment_editable,
+    get_payer_name,
     reallocate,
     reverse_payment,
 )
@@ -103,8 +100,7 @@ class DepositSlipActions(PaymentActions):
 
         Raises ``DepositSlipFinalError`` for a cancelled slip, or ``PdfWriteError``.
         """
-        from secretariat.features.dues.documents.deposit_slip_pdf import write_deposit_slip
-        from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
+        from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document, write_deposit_slip
 
         with self._store.read() as unit:
             _check_not_cancelled(unit.get(DepositSlip, slip_id))

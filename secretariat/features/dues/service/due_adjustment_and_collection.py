@@ -8,7 +8,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, check_amount
 from secretariat.db.unit_of_work import WriteUnit
@@ -22,8 +22,13 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     SetDueFollowUp,
 )
-from secretariat.features.dues.models import Due, DueLine, Instalment
-from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql
+from secretariat.features.dues.models import Allocation, Due, DueLine, Instalment, Invoice
+from secretariat.features.dues.queries.balance_sql import (
+    LATEST,
+    DuesBalanceSql,
+    is_allocation_active,
+    is_allocation_held,
+)
 from secretariat.features.dues.queries.debts_by_member import (
     load_debtor_summary,
     load_debts_detail,
@@ -31,10 +36,10 @@ from secretariat.features.dues.queries.debts_by_member import (
 )
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow, PaymentRow
-from secretariat.features.dues.rows.debt_collection import DebtsDetail
-from secretariat.features.dues.rules import DueLineKind, DuesStatusResult, compute_vat
-from secretariat.features.dues.service.invoiced_dues import check_not_invoiced
-from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit
+from secretariat.features.dues.rows.debts import DebtsDetail
+from secretariat.features.dues.rules import ZERO, DueLineKind, DuesStatusResult, compute_vat
+from secretariat.features.dues.service.invoiced_dues import check_not_invoiced, issue_credit_note
+from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit, reallocate
 from secretariat.features.tasks.models import Note
 
 
@@ -245,3 +250,27 @@ def _add_line(unit: WriteUnit, due: Due, kind: DueLineKind, amount: Decimal, rea
     check_not_invoiced(unit, due)
     unit.add(DueLine(due_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
     unit.touch(due)
+
+
+def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
+    """Cancel the duplicate due ``other`` from a date on and move its payments to ``survivor``.
+
+    Its invoice gets a credit note. Any excess becomes the payer's credit.
+    """
+    reason = _("Called twice: {reference} stays", reference=survivor.reference)
+    for row in queries.load_invoice_rows(unit.session, due_ids=(other.id,)):
+        if row.is_active:
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason, on)
+
+    def load_allocations(due: Due) -> list[Allocation]:
+        query = select(Allocation).where(Allocation.due_id == due.id, is_allocation_active() | is_allocation_held())
+        return list(unit.session.scalars(query.order_by(Allocation.id)))
+
+    balance = load_amount_and_paid(unit, survivor)[0] - sum(
+        (allocation.amount for allocation in load_allocations(survivor)), ZERO
+    )
+    for allocation in load_allocations(other):
+        part = max(ZERO, min(balance, allocation.amount))
+        reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
+        balance -= part
+    other.cancelled_on, other.reason = on, reason

@@ -17,12 +17,13 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues import queries
-from secretariat.features.dues.documents.receipts_and_certificates import DuesCertificateLetters, ReceiptLetters
-from secretariat.features.dues.documents.request_and_reminder_letters import (
+from secretariat.features.dues.documents.letters import (
     CorrectionLetters,
     DuesCallLetters,
+    DuesCertificateLetters,
     FormalNoticeLetters,
     HeadcountRequestLetters,
+    ReceiptLetters,
     ReminderLetters,
 )
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
@@ -40,7 +41,7 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
 from secretariat.features.dues.queries.payments_and_credits import load_credits
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
-from secretariat.features.dues.rows.reminder_debtors import Debtor
+from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules import ZERO, DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.text.letter_template_types import (

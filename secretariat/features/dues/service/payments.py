@@ -1,30 +1,31 @@
-"""Record payments, allocate them to dues, and cancel them."""
+"""Record, correct, reassign and cancel payments, refusing duplicates."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, func, select
 
 from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import AllocatePaymentCredit, CancelPayment, RecordPayment
+from secretariat.features.dues.commands import AllocatePaymentCredit, AssignPayment, CancelPayment, RecordPayment
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
-from secretariat.features.dues.queries.payments_and_credits import load_credits
+from secretariat.features.dues.queries.balance_sql import is_allocation_active, is_allocation_held
+from secretariat.features.dues.queries.payments_and_credits import load_credits, load_held_amounts
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rules import (
@@ -37,12 +38,97 @@ from secretariat.features.dues.rules import (
     apply_allocations,
     split_payment,
 )
-from secretariat.features.dues.service.duplicate_payments import (
-    check_not_duplicate_payment,
-    get_payer_name,
-    split_around_held_cheques,
-)
 from secretariat.features.members.models import Party
+
+_TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
+
+
+class DuplicateChequeError(UserError):
+    """Raised when a cheque with the same bank and number exists; the value ``number`` identifies its payment."""
+
+
+def check_not_duplicate_payment(
+    unit: WriteUnit, command: RecordPayment, currency: Currency, excluded_id: int = 0
+) -> None:
+    """Raise ``UserError`` if a payment duplicates an uncancelled one other than ``excluded_id``.
+
+    The same cheque always raises ``DuplicateChequeError``; a similar payment is accepted if ``command.is_another`` is
+    set.
+    """
+    active = select(Payment).where(Payment.cancelled_on.is_(None), Payment.id != excluded_id).order_by(Payment.id)
+    when: ColumnElement[bool] = Payment.paid_on == command.paid_on
+    if command.method is PaymentMethod.TRANSFER and not excluded_id:
+        near = Payment.paid_on.between(command.paid_on - _TRANSFER_WINDOW, command.paid_on + _TRANSFER_WINDOW)
+        # bank lines always have a reference
+        when |= near & (Payment.method == command.method) & (Payment.reference != "")
+    same = when & (Payment.amount == command.amount)
+    same_payer = Payment.party_id == command.party_id if command.party_id else _match_payer_name(unit, command.payer)
+    if command.cheque_number:
+        # The number identifies a cheque, whatever date and amount were entered.
+        is_numbered = Payment.cheque_number != ""
+        numbered = is_numbered & (func.ltrim(Payment.cheque_number, "0") == command.cheque_number.lstrip("0"))
+        for payment in unit.session.scalars(active.where(numbered)).all() if command.bank else ():
+            if name_key(payment.bank) == name_key(command.bank):
+                raise DuplicateChequeError(
+                    N_("This cheque is typed already: {name}, {date}."),
+                    name=get_payer_name(unit, payment),
+                    date=format_short_date(payment.paid_on),
+                    number=payment.number,
+                )
+        # The cheque may have been recorded under a namesake, or without its number.
+        condition = (numbered & (same_payer | (Payment.amount == command.amount))) | (~is_numbered & same_payer & same)
+    else:
+        condition = same_payer & same
+    if not command.is_another and (duplicate := unit.session.scalars(active.where(condition)).first()) is not None:
+        raise DuplicatePaymentError(
+            N_("{amount} from {name} are recorded already, received on {date}: payment {number}."),
+            amount=format_money(duplicate.amount, currency),
+            name=get_payer_name(unit, duplicate),
+            date=format_short_date(duplicate.paid_on),
+            number=duplicate.number,
+        )
+
+
+def _match_payer_name(unit: WriteUnit, name: str) -> ColumnElement[bool]:
+    payer_names = unit.session.scalars(select(Payment.payer).distinct())
+    return Payment.payer.in_([name, *(other for other in payer_names if is_same_name(name, other))])
+
+
+def split_around_held_cheques(
+    unit: WriteUnit, command: RecordPayment, charges: Sequence[Charge], split: PaymentSplit, currency: Currency
+) -> PaymentSplit:
+    """Adjust a payment's split so that it pays only amounts not covered by held cheques.
+
+    If that is impossible, raises ``UserError`` for a probable duplicate, unless ``command.is_another`` is set.
+    """
+    for_charges = Allocation.due_id.in_([charge.id for charge in charges])
+    if not (held_amounts := load_held_amounts(unit.session, for_charges)):
+        return split
+    uncovered = {charge.id: charge for charge in apply_allocations(charges, held_amounts)}
+    adjusted = split if command.allocation is not None else split_payment(command.amount, uncovered.values())
+    if adjusted.rest == split.rest and all(
+        part <= uncovered[due_id].balance for due_id, part in adjusted.parts.items()
+    ):
+        return adjusted
+    if command.is_another:
+        return split
+    query = (
+        select(Payment).join(Allocation, Allocation.payment_id == Payment.id).where(for_charges, is_allocation_held())
+    )
+    cheque = unit.session.scalars(query.order_by(Payment.id)).all()[0]
+    raise DuplicatePaymentError(
+        N_("A cheque of {amount} from {name} is kept for these dues until {date}: payment {number}."),
+        amount=format_money(cheque.amount, currency),
+        name=get_payer_name(unit, cheque),
+        date=format_short_date(cheque.deposit_from or cheque.paid_on),
+        number=cheque.number,
+    )
+
+
+def get_payer_name(unit: WriteUnit, payment: Payment) -> str:
+    """Return the name of the party or outside payer who made a payment."""
+    return payment.payer if payment.party_id is None else unit.get(Party, payment.party_id).name
+
 
 PAYMENT_TABLES = frozenset(
     kind.__tablename__ for kind in (Payment, Allocation, Due)
@@ -379,3 +465,76 @@ def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str,
             rest=format_money(split.rest, currency),
         )
     return split
+
+
+_ASSIGNED = N_("Payment {number} put under {name}")
+_WITH_CREDIT = N_("Payment {number} put under {name}, with {credit} as credit")
+_LOCKED = N_("{number} now pays the dues of {name}; being locked, it keeps the name of its payer")
+
+
+class PaymentAssignmentActions(PaymentActions):
+    """Reassign payments to members."""
+
+    def assign_payment(self, command: AssignPayment) -> None:
+        """Assign a payment to a member retroactively: to its oldest dues, with the rest as credit.
+
+        Amounts allocated to third members are unchanged. A payment in a locked period keeps its payer and is
+        reallocated from the first open date. Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or
+        ``ValidationError`` if credit would stay with the wrong member.
+        """
+        with self._store.write(N_("Payment corrected")) as unit:
+            session, payment = unit.session, unit.load(Payment, command.id, command.version)
+            party, open_on = unit.get(Party, command.party_id), load_first_unlocked_date(session)
+            if payment.cancelled_on is not None:
+                raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
+            queries.check_not_refunded(session, [payment.id])
+            session.execute(select(Due.id).where(Due.party_id == party.id).with_for_update())
+            others = _load_third_party_amounts(unit, payment, party.id)
+            on, available = _end_allocations(unit, payment, open_on), payment.amount - sum(others.values(), ZERO)
+            split = split_payment(available, queries.load_open_charges(session, [party.id]).get(party.id, ()))
+            label = _WITH_CREDIT if split.rest else _ASSIGNED
+            if payment.paid_on >= open_on:
+                payment.party_id = party.id
+            elif not split.rest or payment.party_id == party.id:
+                label = _LOCKED
+            else:
+                owed = format_money(available - split.rest, load_currency(session))
+                message = N_("{name} owes {owed} only, and this payment is of a locked period: first unlock it.")
+                raise ValidationError({"party_id": UserError(message, name=party.name, owed=owed)})
+            unit.label(
+                label, number=payment.number, name=party.name, credit=format_money(split.rest, load_currency(session))
+            )
+            add_allocations(unit, payment.id, PaymentSplit(parts={**others, **split.parts}, rest=split.rest), on)
+            unit.touch(payment)
+
+
+def _load_third_party_amounts(unit: WriteUnit, payment: Payment, party_id: int) -> dict[int, Decimal]:
+    """Return by due id the amounts allocated to parties other than the payer and ``party_id``.
+
+    Empty if they make up the whole payment.
+    """
+    query = select(Allocation.due_id, Due.party_id, Allocation.amount).outerjoin(Due)
+    rows = unit.session.execute(query.where(Allocation.payment_id == payment.id, Allocation.ends_on.is_(None)))
+    others: dict[int, Decimal] = {}
+    for due_id, debtor_id, amount in rows:
+        if due_id is not None and debtor_id not in (payment.party_id, party_id):
+            others[due_id] = others.get(due_id, ZERO) + amount
+    return others if sum(others.values()) < payment.amount else {}
+
+
+def _end_allocations(unit: WriteUnit, payment: Payment, open_on: date) -> date | None:
+    """End a payment's allocations on its first unlocked date; return that date, or None for a held cheque."""
+    allocations = unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id))
+    effective = [
+        allocation
+        for allocation in allocations
+        if allocation.ends_on is None or (allocation.begins_on or allocation.ends_on) < allocation.ends_on
+    ]
+    days = [allocation.begins_on for allocation in effective if allocation.begins_on is not None]
+    on = max(min(days), open_on) if days else None
+    for allocation in effective:
+        last = max(on or allocation.begins_on, allocation.begins_on) if allocation.begins_on else payment.paid_on
+        allocation.ends_on = min(allocation.ends_on or last, last)
+        if allocation.due_id is not None:
+            unit.touch(unit.get(Due, allocation.due_id))
+    return on

@@ -20,8 +20,7 @@ from secretariat.features.dues.queries.deposit_slips_and_batches import select_b
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipActions
-from secretariat.features.dues.service.duplicate_payments import get_payer_name
-from secretariat.features.dues.service.payments import PaymentNotEditableError
+from secretariat.features.dues.service.payments import PaymentNotEditableError, get_payer_name
 
 
 class RefundActions(DepositSlipActions):

@@ -15,7 +15,7 @@ from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.income_forecast import load_forecast_detail
 from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rows.scales import AssemblyVotes, ForecastDetail
+from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes, ForecastDetail
 
 
 class ScaleInUseError(UserError):

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_money, format_percent
-from secretariat.features.dues.rows.scales import ForecastDetail
+from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.income_forecast import Forecast, ForecastTotal
 from secretariat.features.dues.rules.scale_brackets import format_bracket

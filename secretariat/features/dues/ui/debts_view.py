@@ -2,44 +2,492 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
+from datetime import date, timedelta
 from functools import cached_property, partial
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QMenu, QWidget
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_money,
+    format_phone,
+    format_short_date,
+    format_short_day_month,
+    format_short_money,
+)
 from secretariat.core.routes import (
+    BankLinesRoute,
     DuesRoute,
+    MailRoute,
     MemberRoute,
     NewCampaignRoute,
     NewPaymentRoute,
     SendFormalNoticeRoute,
     SendRemindersRoute,
 )
-from secretariat.features.dues.rows.debt_collection import CollectionStatus, DebtRow, DebtsDetail
-from secretariat.features.dues.rules.reminder_schedule import ReminderLevel
-from secretariat.features.dues.ui.debt_columns import build_debt_columns, format_debt_totals
-from secretariat.features.dues.ui.debtor_inspector import DebtorInspector
-from secretariat.features.dues.ui.debts_summary_card import DebtsCard
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.dues.rows import DueRow, PaymentRow
+from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
+from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
+from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_cancel_due_form,
     build_debtor_note_form,
+    build_due_actions,
     build_follow_up_form,
+    submit_due_command,
 )
-from secretariat.features.dues.ui.due_menu import build_due_actions, submit_due_command
-from secretariat.features.dues.ui.payment_controller import PaymentPanelController
+from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
+from secretariat.features.mail.rows import MessageRow
+from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status
+from secretariat.features.tasks.rows import PartyNoteRow
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
-from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.basic_controls import (
+    Avatar,
+    KeyCap,
+    ThemedIcon,
+    add_page,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    make_stack,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.card_figure import CardFigure
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.stepper_and_timeline import TimelineItem, TimelineWidget
+from secretariat.ui.widgets.table_column import TableColumn
+
+_HOLD_STYLES = {
+    **dict.fromkeys((ReminderHoldReason.PROMISED, ReminderHoldReason.UNSENT), ("warn", "part")),
+    **dict.fromkeys(
+        (ReminderHoldReason.AT_BANK, ReminderHoldReason.CHEQUE, ReminderHoldReason.DEBIT), ("info", "wait")
+    ),
+    ReminderHoldReason.NO_ADDRESS: ("bad", "act"),
+}
+"""The (tone, symbol) of highlighted hold reasons; the others are grey."""
+
+
+def format_reminder_level(level: ReminderLevel) -> str:
+    """Format a reminder level, such as « Relance 2 » or « Mise en demeure »."""
+    return (
+        _(level.label)
+        if level is ReminderLevel.NOTICE
+        else _("Reminder {rank}", rank=tuple(ReminderLevel).index(level) + 1)
+    )
+
+
+def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
+    """Build the badge showing a debtor's next reminder, or the reason why none is sent."""
+    if row.collection_status is CollectionStatus.TO_COME:
+        return PillSpec(text=pgettext("dues", "To come"), tone="info", sign="wait")
+    if row.held is None:
+        return PillSpec(text=format_reminder_level(row.level), tone="bad", sign="act")
+    tone, sign = _HOLD_STYLES.get(row.held.hold, ("neutral", "none"))
+    return PillSpec(
+        text=_(row.held.hold.brief, day=format_short_day_month(row.held.day or today, today)), tone=tone, sign=sign
+    )
+
+
+def format_last_letter(row: DebtRow, today: date) -> str:
+    """Format a debtor's latest reminder or sent call, such as « Relance 2 · 2 avr. »; empty if none."""
+    if row.reminded:
+        level = tuple(ReminderLevel)[min(len(row.reminded), len(ReminderLevel)) - 1]
+        return f"{format_reminder_level(level)} · {format_short_day_month(row.reminded[-1], today)}"
+    day = _get_last_sent_date(row)
+    return _("Call · {day}", day=format_short_day_month(day, today)) if day else ""
+
+
+def _get_last_sent_date(row: DebtRow) -> date | None:
+    return max(row.reminded or [due.last_sent_on for due in row.dues if due.last_sent_on], default=None)
+
+
+def _format_years(row: DebtRow) -> str:
+    """Format the years owed, prefixed with « Impayé » after a bounced payment."""
+    years = ", ".join(dict.fromkeys(due.label for due in row.dues))
+    return pgettext("payment", "Bounced") + f" · {years}" if row.bounced_on else years
+
+
+def format_debt_totals(rows: Iterable[DebtRow], currency_code: str) -> tuple[str, str]:
+    """Format the total owed and the total overdue of some debtors."""
+    owed = late = ZERO
+    for debt in rows:
+        owed, late = owed + debt.owed, late + debt.late
+    return _("owed {amount}", amount=format_money(owed, currency_code)), _(
+        "late {amount}", amount=format_money(late, currency_code)
+    )
+
+
+def build_debt_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
+    """Build the columns of the debtors table."""
+
+    def step(row: DebtRow) -> PillSpec:
+        return build_next_step_pill(row, context.today)
+
+    return (
+        TableColumn(
+            key="name",
+            title=lambda: _("Member"),
+            sort=lambda row: row.sort_key,
+            kind="strong",
+            width=200,
+            min_width=190,
+            stretch=4,
+        ),
+        TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
+        TableColumn(
+            key="years",
+            title=lambda: _("Dues"),
+            text=_format_years,
+            width=148,
+            min_width=84,
+            stretch=1,
+            tone=lambda row: "bad" if row.bounced_on else "text2",
+            tip=_format_years,
+        ),
+        TableColumn(
+            key="owed",
+            title=lambda: pgettext("debts", "Owed"),
+            width=92,
+            kind="amount",
+            value=lambda row: row.owed,
+            text=lambda row: format_short_money(row.owed, context.currency),
+        ),
+        TableColumn(
+            key="late",
+            title=lambda: pgettext("dues", "Late"),
+            width=92,
+            kind="amount",
+            value=lambda row: row.late,
+            text=lambda row: format_short_money(row.late, context.currency) if row.late else "",
+            tone=lambda _row: "bad",
+        ),
+        TableColumn(
+            key="since",
+            title=lambda: _("Due date"),
+            width=104,
+            text=lambda row: format_short_date(row.since),
+            value=lambda row: row.since,
+            tone=lambda row: "bad" if row.late else "text2",
+        ),
+        TableColumn(
+            key="last",
+            title=lambda: _("Last sent"),
+            width=132,
+            min_width=104,
+            stretch=1,
+            kind="muted",
+            sort=_get_last_sent_date,
+            text=lambda row: format_last_letter(row, context.today),
+        ),
+        TableColumn(
+            key="next",
+            title=lambda: _("What to do"),
+            width=200,
+            min_width=176,
+            stretch=1,
+            kind="pill",
+            text=lambda row: step(row).text,
+            tone=lambda row: step(row).tone,
+            sign=lambda row: step(row).sign,
+            tip=lambda row: row.held.text if row.held else "",
+        ),
+        TableColumn(key="person", title=lambda: _("Contact"), width=160, kind="muted", is_hidden=True),
+        TableColumn(key="email", title=lambda: _("E-mail"), width=200, kind="muted", is_hidden=True),
+    )
+
+
+_MAX_NOTES, _MAX_NOTE_LENGTH = 10, 200  # in the tooltip
+_History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[PartyNoteRow]]
+_HOLD_LINKS = {
+    ReminderHoldReason.AT_BANK: (N_("See the lines of the bank"), BankLinesRoute()),
+    ReminderHoldReason.UNSENT: (N_("Finish the mailing"), MailRoute()),
+}
+"""Link text and route of the screen that resolves each reminder hold."""
+
+
+class DebtorInspector(Inspector):
+    """Show one debtor and emit signals for the actions on it."""
+
+    pay_requested = Signal()
+    remind_requested = Signal()
+    note_requested = Signal()
+    more_requested = Signal()
+    cancel_requested = Signal()
+
+    def __init__(self, context: UiContext, column_context: DuesColumnContext) -> None:
+        super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
+        self._context, self._column_context, self.party_id = context, column_context, 0
+        self._avatar = Avatar(size=40, square=True)
+        self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.amount, self._since = label("", "fig"), label("", "small", wrap=True)
+        self.pay = button(_("Collect"), "primary", icon="euro", on=self.pay_requested.emit)
+        self.remind = button("", icon="send", on=self.remind_requested.emit)
+        self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
+        top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
+        top.add(
+            row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
+            column(self.amount, self._since, spacing=0),
+            row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6),
+        )
+        self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), TimelineWidget()
+        self.panel.add_section(top, rule=False)
+        link = "" if context.opened.store.is_read_only else _("Note an exchange")
+        follow = SidePanelSection(_("Follow-up"), link=link, on_link=self.note_requested.emit, icon="plus")
+        for section, content in (
+            (SidePanelSection(_("Dues owed")), self._dues),
+            (follow, self._facts),
+            (SidePanelSection(_("Payments and letters")), self.history),
+        ):
+            section.add(content)
+            self.panel.add_section(section)
+        self.panel.body.add(None)
+        self._live = LiveQuery(self, context)
+
+    def show_row(self, debt: DebtRow) -> None:
+        """Show a debtor and start loading its history in the background."""
+        code = self._column_context.currency
+        self._avatar.set_name(debt.name)
+        self.name.setText(debt.name)
+        last = debt.dues[-1]
+        size = ngettext("{count} employee", "{count} employees", last.headcount) if last.headcount else last.category
+        self._about.setText(" · ".join((_("No. {number}", number=debt.number), size)))
+        self.amount.setText(format_money(debt.owed, code))
+        theme.set_prop(self.amount, tone="bad" if debt.late else "")
+        message = _("late since {day}") if debt.late == debt.owed else _("{late} of it late since {day}")
+        after = debt.since + timedelta(days=1)
+        first = debt.late or sum(
+            (compute_overdue_amount(due.instalments, due.balance, due.due_on, after) for due in debt.dues), ZERO
+        )
+        if not debt.late:
+            message = _("to be paid by {day}") if first == debt.owed else _("{late} of it to be paid by {day}")
+        self._since.setText(message.format(day=format_date(debt.since), late=format_money(first, code)))
+        self.remind.setText(_("Give notice") if debt.level is ReminderLevel.NOTICE else pgettext("dues", "Remind"))
+        self.remind.setVisible(bool(debt.late))
+        clear_layout(self._dues)
+        for due in reversed(debt.dues):
+            head = row(
+                label(due.label, "strong"),
+                label(due.reference, "small"),
+                None,
+                label(format_money(due.balance, code), "strong"),
+            )
+            self._dues.addWidget(
+                wrap_layout(column(head, label(_format_due_detail(due, code), "small", wrap=True), spacing=0))
+            )
+        clear_layout(self._facts)
+        for icon, text in _build_follow_up_lines(debt, self._column_context.today):
+            picture = ThemedIcon(icon, "warn_fill" if icon == "alert" else "text2")
+            self._facts.addWidget(wrap_layout(row(picture, (label(text, wrap=True), 1), spacing=8)))
+        if debt.credit and self.pay.isEnabled():
+            dues, message = (
+                self._context.opened.dues,
+                _("Use its credit of {amount}", amount=format_money(debt.credit, code)),
+            )
+            use = button(
+                message, "link", on=lambda: act(self._context, lambda _p: dues.use_credit(debt.id), owner=self)
+            )
+            self._facts.addWidget(wrap_layout(row(use, None)))
+        if debt.held is not None and debt.held.hold in _HOLD_LINKS:
+            message, route = _HOLD_LINKS[debt.held.hold]
+            see = button(_(message), "link", on=lambda: self._context.go_to(route))
+            self._facts.addWidget(wrap_layout(row(see, None)))
+        left_on = debt.held.day if debt.held is not None and debt.held.hold is ReminderHoldReason.LEFT else None
+        if left_on is not None and left_on < last.starts_on and self.pay.isEnabled():
+            drop = button(_("Cancel the dues of {year}…", year=last.label), "link", on=self.cancel_requested.emit)
+            self._facts.addWidget(wrap_layout(row(drop, None)))
+        if debt.id != self.party_id:
+            self.party_id = debt.id
+            self.history.set_items(())
+            self._live.set_query(lambda app: _load_history(app, debt.id), self._show_history)
+
+    def _show_history(self, history: _History) -> None:
+        today, code, local = self._column_context.today, self._column_context.currency, self._context.to_local_time
+        lines = [
+            (
+                local(note.at).date(),
+                note.subject or collapse_spaces(note.text),
+                _("Promised for {day}", day=format_short_day_month(note.promised_on, today))
+                if note.promised_on
+                else _("Exchange"),
+                "warn",
+            )
+            for note in history[2]
+        ]
+        lines += [
+            (
+                payment.paid_on,
+                f"{_(PAYMENT_METHOD_LABELS[payment.method])} · {format_money(payment.amount, code)}",
+                " · ".join(
+                    describe_payment_reversals(payment, code) or filter(None, (payment.number, payment.allocated_to))
+                ),
+                "ok" if payment.is_received else "neutral",
+            )
+            for payment in history[0]
+        ]
+        lines += [
+            (
+                message.sent_on or local(message.state_at).date(),
+                message.title,
+                format_delivery_status(message, local, today),
+                "info",
+            )
+            for message in history[1]
+        ]
+        self.history.set_items(
+            [
+                TimelineItem(when=format_short_day_month(day, today), title=title, detail=detail, tone=tone)
+                for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
+            ]
+        )
+        notes = lines[: min(len(history[2]), _MAX_NOTES)]
+        self.history.setToolTip(
+            "\n".join(f"{format_short_date(day)} · {text[:_MAX_NOTE_LENGTH]}" for day, text, *_rest in notes)
+        )
+
+
+def _load_history(app: Application, party_id: int) -> _History:
+    letters = [message for message in app.outbox.party_messages(party_id) if message.is_about_money]
+    return app.dues.payments_for(party_id), letters, app.notes.notes_of(party_id)
+
+
+def _format_due_detail(due: DueRow, code: str) -> str:
+    """Format a due's paid amount or bracket, and its next due date."""
+    day, count = format_short_date(due.due_on), len(due.instalments)
+    paid_text = [
+        _("{paid} received of {called}", paid=format_money(due.paid, code), called=format_money(due.called, code))
+    ]
+    parts = ngettext("{count} instalment, by {day}", "{count} instalments, the next by {day}", count, day=day)
+    bracket = [_("Bracket {bracket}", bracket=format_bracket(due.bracket))] if due.bracket else []
+    return " · ".join((*(paid_text if due.paid else bracket), parts if count else _("due on {due_on}", due_on=day)))
+
+
+def _build_follow_up_lines(debt: DebtRow, today: date) -> list[tuple[str, str]]:
+    """Build (icon, text) lines on missed promises, bounces, today's reminder and the contact."""
+    facts = []
+    promised = max((due.promised_on for due in debt.dues if due.promised_on), default=None)
+    if promised is not None and promised < today:
+        facts.append(("alert", _("Promised for {day}, and still owed", day=format_short_day_month(promised, today))))
+    if debt.bounced_on is not None:
+        facts.append(
+            ("alert", _("A payment came back unpaid on {day}", day=format_short_day_month(debt.bounced_on, today)))
+        )
+    if debt.held is not None:
+        facts.append(("pause", _("No letter today: {reason}", reason=debt.held.text)))
+    elif debt.late:
+        days = (today - (debt.reminded[-1] if debt.reminded else debt.since)).days
+        message = _("{letter}: {count} days after the last reminder")
+        message = message if debt.reminded else _("{letter}: {count} days late")
+        facts.append(("send", message.format(letter=format_reminder_level(debt.level), count=days)))
+    if contact := " · ".join(filter(None, (debt.person, debt.email, debt.phone and format_phone(debt.phone)))):
+        facts.append(("user", contact))
+    return facts
+
+
+class DebtsCard(CardPanel):
+    """Summarise all debts.
+
+    ``write_requested`` carries the route of the letters to write; ``left_out_requested`` asks to list the debtors who
+    get none.
+    """
+
+    write_requested = Signal(object)
+    left_out_requested = Signal()
+    payment_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__(margins=(16, 12, 16, 13), spacing=8)
+        self._is_compact, self._left_out = False, 0
+        self.title, self.detail = label("", "title"), ElidedLabel("", "small")
+        self.left_out_link = button("", "link", on=self.left_out_requested.emit)
+        self.pay = button(_("Type payments"), icon="euro", on=self.payment_requested.emit)
+        self.notice = button("", icon="sign", on=lambda: self.write_requested.emit(SendFormalNoticeRoute()))
+        self.remind = button("", "primary", icon="send", on=lambda: self.write_requested.emit(SendRemindersRoute()))
+        self.bar = StackBar(thickness=12)
+        self._parts = {
+            CollectionStatus.TO_REMIND: BarPart(value=1, token="bad_fill", text=_("To remind")),
+            CollectionStatus.LEFT_OUT: BarPart(value=1, token="warn_fill", text=_("Left out of reminders")),
+            CollectionStatus.TO_COME: BarPart(value=1, token="info_fill", text=_("Not due yet")),
+        }
+        self.figures = {status: CardFigure(part.text, part.token) for status, part in self._parts.items()}
+        self.add(
+            row(
+                (column(self.title, self.detail, spacing=2), 1), self.left_out_link, self.pay, self.notice, self.remind
+            ),
+            self.bar,
+            row(*((widget, 1) for widget in self.figures.values()), spacing=16),
+        )
+
+    def show_detail(self, detail: DebtsDetail) -> None:
+        """Show the debt totals and reminder buttons; there must be at least one debtor."""
+        code, rows = detail.currency, detail.rows
+        owed, late = (format_money(sum((getattr(row, key) for row in rows), ZERO), code) for key in ("owed", "late"))
+        self.title.setText(ngettext("{count} member owes {owed}", "{count} members owe {owed}", len(rows), owed=owed))
+        oldest = min((row.since for row in rows if row.late), default=None)
+        subtitle = _("{late} of it late · the oldest since {day}", late=late, day=format_date(oldest or detail.on))
+        self.detail.setText(subtitle if oldest else _("Nothing is late"))
+        figures = {status: detail.compute_total(status) for status in CollectionStatus}
+        reminders, notices = (len(detail.list_debtors_to_remind(is_notice=is_notice)) for is_notice in (False, True))
+        self._left_out = figures[CollectionStatus.LEFT_OUT].count
+        self.remind.setText(_("Remind {count}", count=reminders) if reminders else _("Nobody to remind"))
+        self.remind.setEnabled(bool(reminders))
+        next_on = None if reminders else detail.next_on
+        self.remind.setToolTip(
+            _("Next reminder from {day}", day=format_short_day_month(next_on, detail.on)) if next_on else ""
+        )
+        self.notice.setText(_("Give notice to {count}", count=notices))
+        set_shown(self.notice, bool(notices))
+        self.left_out_link.setText(ngettext("{count} left out: why?", "{count} left out: why?", self._left_out))
+        for status, figure in figures.items():
+            count = ngettext("{count} member", "{count} members", figure.count)
+            if status is CollectionStatus.TO_COME:  # overdue members may also have upcoming dues
+                dues = sum(due.balance > due.overdue for row in rows for due in row.dues)
+                count = ngettext("{count} due", "{count} dues", dues)
+            elif status is CollectionStatus.TO_REMIND and notices and reminders:
+                count = _("{reminders} to remind, {notices} to give notice to", reminders=reminders, notices=notices)
+            tone = "bad" if status is CollectionStatus.TO_REMIND and figure.count else ""
+            self.figures[status].show_amount(format_money(figure.amount, code), count, tone=tone)
+        parts = [
+            BarPart(value=float(figure.amount), token=self._parts[status].token, text=self._parts[status].text)
+            for status, figure in figures.items()
+            if figure.amount
+        ]
+        self.bar.set_parts(parts, sentence=", ".join(widget.accessibleName() for widget in self.figures.values()))
+        self.set_compact(self._is_compact)
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Move the figures to the bar's tooltip, to leave space for the list in a short window."""
+        self._is_compact = is_compact
+        for widget in (self.detail, *self.figures.values()):
+            widget.setVisible(not is_compact)
+        set_shown(self.left_out_link, bool(self._left_out) and not is_compact)
+        self.bar.setToolTip("\n".join(widget.accessibleName() for widget in self.figures.values()))
+
 
 _DETAIL_SHORTCUT = "Alt+Return"
 _SELECTION_DELAY_MS = 80

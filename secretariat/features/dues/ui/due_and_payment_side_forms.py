@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -25,13 +25,16 @@ from secretariat.features.dues.commands import (
     SetDueFollowUp,
 )
 from secretariat.features.dues.rows import DueRow, PaymentRow
-from secretariat.features.dues.rows.debt_collection import DebtRow
+from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rules import PaymentReversal
-from secretariat.features.dues.rules.instalments import build_monthly_instalments
+from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
@@ -307,4 +310,49 @@ def build_cancel_payment_form(
         verb=_("Cancel the payment"),
         drafts=drafts,
         draft_name=f"payment-cancelled:{payment.id}",
+    )
+
+
+def build_due_actions(
+    due: DueRow, code: str, today: date, context: UiContext, show: Callable[[SideForm], object]
+) -> list[DueMenuAction]:
+    """Build the (label, callback) menu actions for an uncancelled due.
+
+    ``code`` is the currency code; ``show`` displays the form that an action opens.
+    """
+    drafts, dues = context.drafts, context.opened.dues
+    actions: list[DueMenuAction] = [
+        (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
+    ]
+    if due.balance > 0:
+        actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))
+    if due.balance > 0 and due.instalments:
+        end_plan = AgreeInstalments(id=due.id, version=due.version)
+        actions.append((_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan))))
+    return [
+        *actions,
+        (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
+        (_("Cancel the due…"), lambda: show(build_cancel_due_form(due, drafts))),
+    ]
+
+
+def submit_due_command(context: UiContext, form: SideForm, command: object) -> None:
+    """Execute a side form's dues command, then close the form or show the error."""
+    dues = context.opened.dues
+    handlers: dict[type, Callable[[Any], None]] = {
+        AdjustDue: dues.adjust_due,
+        CancelDue: dues.cancel_due,
+        SetDueFollowUp: dues.set_due_follow_up,
+        AgreeInstalments: dues.agree_instalments,
+        RecordDebtorNote: dues.record_debtor_note,
+    }
+
+    submit_form_command(
+        context,
+        form.form,
+        command,
+        handlers[type(command)],
+        on_done=lambda _result: form.discard(),
+        on_refused=form.show_error,
+        owner=form,
     )

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QCheckBox, QMenu, QWidget
 
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_day_month
+from secretariat.core.locale_formatting import format_date, format_day_month, format_money, format_short_money
 from secretariat.core.routes import (
     DuesRoute,
     MemberDuesRoute,
@@ -19,23 +21,20 @@ from secretariat.core.routes import (
     SendDuesCorrectionsRoute,
 )
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
-from secretariat.features.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
+from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import (
     IN_ANOTHER_BRACKET,
     INDIVIDUALLY_CORRECTABLE,
     HeadcountOutcome,
+    is_suspicious_headcount,
 )
+from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import format_signed_money
 from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.dues.ui.headcount_adjustment_preview import (
-    WIDTH,
-    DuesAdjustmentPreviewPanel,
-    format_correct_calls_label,
-)
-from secretariat.features.dues.ui.headcount_columns import build_headcount_columns
-from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
+from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
@@ -44,10 +43,405 @@ from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, column, icon_button, row
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    KeyCap,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
+from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, SidePanel, SidePanelSection
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[str, str]] = {
+    HeadcountOutcome.UNKNOWN: ("bad", "act"),
+    HeadcountOutcome.AMEND: ("info", "wait"),
+    HeadcountOutcome.COMPLEMENT: ("warn", "part"),
+    HeadcountOutcome.CREDIT: ("warn", "part"),
+    HeadcountOutcome.INVOICED: ("plum", "act"),
+    HeadcountOutcome.BY_HAND: ("plum", "act"),
+    HeadcountOutcome.CORRECTED: ("ok", "done"),
+    HeadcountOutcome.SAME: ("ok", "done"),
+}
+_DEFAULT_STYLE = ("neutral", "none")
+
+
+def format_headcount_effect(row: DueHeadcountRow | None, currency: str) -> str:
+    """Format the effect of a headcount on a due, such as « 300,00 € de plus : 600,00 € ».
+
+    Without a row, the text states that the headcount will be used for the next call.
+    """
+    if row is None or row.outcome is HeadcountOutcome.NEXT_CALL:
+        return _("Will serve for the next call")
+    if not row.change:
+        return _(HeadcountOutcome.SAME.label)
+    values = {"amount": format_money(abs(row.change), currency), "price": format_money(row.price, currency)}
+    return _("{amount} more: {price}", **values) if row.change > 0 else _("{amount} less: {price}", **values)
+
+
+def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
+    """Build the columns of the headcounts table."""
+
+    def format_brackets(row: DueHeadcountRow) -> str:
+        return " → ".join(map(format_bracket, dict.fromkeys((row.former_bracket, row.bracket))))
+
+    def format_count(count: int | None) -> str:
+        return "" if count is None else str(count)
+
+    return (
+        TableColumn(
+            key="name",
+            title=lambda: _("Member"),
+            sort=lambda row: row.sort_key,
+            kind="strong",
+            width=184,
+            min_width=130,
+            stretch=1,
+        ),
+        TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
+        TableColumn(
+            key="known",
+            title=lambda: pgettext("headcount", "Known"),
+            text=lambda row: format_count(row.known),
+            value=lambda row: row.known,
+            width=70,
+            kind="number",
+            tone=lambda _row: "text2",
+        ),
+        TableColumn(
+            key="declared",
+            title=lambda: pgettext("headcount", "Declared"),
+            text=lambda row: format_count(row.declared),
+            value=lambda row: row.declared,
+            width=76,
+            kind="number",
+        ),
+        TableColumn(
+            key="bracket",
+            title=lambda: _("Bracket"),
+            text=format_brackets,
+            sort=lambda row: row.full_amount,
+            width=136,
+            kind="muted",
+        ),
+        TableColumn(
+            key="price",
+            title=lambda: pgettext("one year", "Dues"),
+            value=lambda row: row.price,
+            width=100,
+            text=lambda row: "" if row.price is None else format_short_money(row.price, context.currency),
+            kind="amount",
+        ),
+        TableColumn(
+            key="change",
+            title=lambda: _("Difference"),
+            value=lambda row: row.change,
+            width=108,
+            kind="amount",
+            text=lambda row: format_signed_money(row.change, context.currency) if row.change else "",
+        ),
+        TableColumn(
+            key="outcome",
+            title=lambda: _("Its call"),
+            text=lambda row: _(row.outcome.label),
+            width=150,
+            kind="pill",
+            tone=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE)[0],
+            sign=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE)[1],
+            sort=lambda row: list(HeadcountOutcome).index(row.outcome),
+        ),
+    )
+
+
+_SIDE_WIDTH = 210
+
+
+class HeadcountEntryForm(CardPanel):
+    """Enter a member's headcount; ``recognised`` carries the imported line that was resolved, if any."""
+
+    recognised = Signal(object)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(margins=(16, 10, 16, 8))
+        self._context = context
+        self._detail: HeadcountDetail | None = None
+        self._rows: dict[int, DueHeadcountRow] = {}
+        self._imported_line: DueHeadcountRow | None = None
+        self._to_confirm: RecordHeadcounts | None = None
+        self.member, self.count = PayerEdit(marks_first=True), build_headcount_edit()
+        self.form = FormWidget()
+        self.form.add(
+            "party_id",
+            _("Member"),
+            self.member,
+            8,
+            missing=_("Choose the member who answered."),
+            check=self._get_member_hint,
+            help=_("Type a name, then Enter"),
+        )
+        self.form.add(
+            "count",
+            _("Employees declared"),
+            self.count,
+            4,
+            check=self._get_count_hint,
+            missing=_("Type a whole number of jobs, for example 38."),
+        )
+        self.note = button(_("Note it"), "primary", icon="check", on=self.submit)
+        self.effect_label = label("", "small")
+        side = wrap_layout(
+            column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.effect_label, None, spacing=4)
+        )
+        side.setFixedWidth(_SIDE_WIDTH)
+        self.add(row((self.form, 1), side, spacing=12))
+        self.member.installEventFilter(self)
+        self.member.value_changed.connect(self._on_member_changed)
+        self.count.value_changed.connect(self._update_hints)
+        self.form.submitted.connect(self.submit)
+        self._members = LiveQuery(self, context, lambda app: app.dues.payers(), self.member.set_payers)
+
+    def show_detail(self, detail: HeadcountDetail) -> None:
+        """Use newly loaded headcounts for the feedback under the fields."""
+        self._detail, self._rows = detail, {entry.id: entry for entry in detail.rows}
+        self._update_hints()
+
+    def begin_entry(self, chosen: DueHeadcountRow) -> None:
+        """Start entering a member's headcount, or choosing the member for an unmatched imported line."""
+        self.count.set_value(chosen.declared)
+        if chosen.basis is None:
+            self._imported_line = chosen
+            self.member.set_value(None)
+            self.form.focus("party_id")
+            self.member.insert(chosen.name.partition(" · ")[0])
+            self.member.selectAll()
+        else:
+            self._imported_line = None
+            self.member.show_payer(chosen.id, chosen.name, chosen.number)
+            self.form.focus("count")
+        self._update_hints()
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Swallow Enter in an empty form, so that the next name is not typed into the number field."""
+        is_enter = isinstance(event, QKeyEvent) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        return is_enter and not self.member.text() and not self.count.text()
+
+    def _get_member_row(self) -> DueHeadcountRow | None:
+        return self._rows.get(self.member.value() or 0)
+
+    def _get_previous_count(self) -> int | None:
+        entry = self._get_member_row()
+        return None if entry is None else entry.known if entry.declared is None else entry.declared
+
+    def _get_member_hint(self, _party_id: int) -> tuple[str, str]:
+        if (count := self._get_previous_count()) is None:
+            return "help", _("No headcount is known yet") if self._get_member_row() else _(
+                "It has no call by bracket this year"
+            )
+        return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
+
+    def _get_count_hint(self, count: int) -> tuple[str, str] | None:
+        entry, previous = self._get_member_row(), self._get_previous_count()
+        if entry is None or self._detail is None:
+            return None
+        if previous is not None and self._to_confirm is not None and self._to_confirm.counts == {entry.id: count}:
+            return "warning", ngettext(
+                "{count} employee so far: {typed}, is that right?",
+                "{count} employees so far: {typed}, is that right?",
+                previous,
+                typed=count,
+            )
+        return "ok", _("Bracket {bracket}", bracket=format_bracket(self._detail.apply_headcount(entry, count).bracket))
+
+    def _on_member_changed(self, party_id: int | None) -> None:
+        """Move to the number field once a member is chosen, including from the suggestions."""
+        if party_id is not None and self.member.hasFocus():
+            self.form.focus("count")
+        self._update_hints()
+
+    def _update_hints(self, _value: object = None) -> None:
+        """Update the hints; errors appear only when a field loses focus."""
+        entry, count = self._get_member_row(), self.count.value()
+        for key, field in self.form.fields.items():
+            if self.form.value(key) is None:
+                field.set_state("")
+            else:
+                self.form.validate(key)
+        effect = ""
+        if self._detail is not None and count is not None and self.member.value() is not None:
+            effect = format_headcount_effect(
+                self._detail.apply_headcount(entry, count) if entry else None, self._detail.currency
+            )
+        self.effect_label.setText(effect)
+
+    def submit(self) -> None:
+        """Record the headcount in the background and clear the form for the next one.
+
+        A suspicious value must be submitted twice.
+        """
+        if not self.member.text() and not self.count.text():
+            self.form.focus("party_id")
+            return
+        command = build_command_from_form(
+            self.form,
+            lambda values: RecordHeadcounts(counts={values["party_id"]: values["count"]}),
+            on_refused=lambda error: self.form.set_error("count", str(error)),
+        )
+        if command is None:
+            return
+        entered, previous, line = self.form.values(), self._get_previous_count(), self._imported_line
+        if previous is not None and is_suspicious_headcount(previous, entered["count"]) and command != self._to_confirm:
+            self._to_confirm = command
+            self.form.validate("count")
+            self.form.focus("count")
+            return
+        self._to_confirm = self._imported_line = None
+        self.form.set_values(dict.fromkeys(entered))
+        self.form.focus("party_id")
+        self._update_hints()
+
+        def on_error(error: UserError) -> None:
+            if not self.member.text():
+                self.form.set_values(entered)
+                self._imported_line = line
+            self._context.notify(str(error), kind="refused")
+
+        app = self._context.opened
+        act(
+            self._context,
+            lambda _progress: app.dues.record_headcounts(command),
+            on_refused=on_error,
+            owner=self,
+            on_done=lambda _done: self.recognised.emit(line),
+        )
+
+
+WIDTH = 364
+
+
+def format_correct_calls_label(count: int) -> str:
+    """Format the label of the button that corrects calls, such as « Corriger les 12 appels »."""
+    return ngettext("Correct the call", "Correct the {count} calls", count) if count else _("No call to correct")
+
+
+class DuesAdjustmentPreviewPanel(SidePanel):
+    """Summarise the pending corrections of dues.
+
+    Emits ``correct_requested`` to apply them all, and ``letters_requested`` to notify corrected members.
+    """
+
+    correct_requested = Signal()
+    letters_requested = Signal()
+
+    def __init__(self, *, has_invoices: bool) -> None:
+        super().__init__(WIDTH)
+        self._has_invoices = has_invoices
+        self.title, self.figure, self.shares = label("", "sub"), label("", "hero"), label("", "small", wrap=True)
+        self.close_button = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
+        self.set_head(4, self.title, None, self.close_button, can_close=False)
+        self.head.setContentsMargins(12, 12, 12, 0)
+        self._called, self.before, self.after = label("", "muted"), label("", "muted"), label("", "strong")
+        self._steps_title, self._steps = label(_("What will be done"), "strong"), column()
+        self.with_letter = QCheckBox()
+        self.with_letter.setChecked(True)
+        self.letters = button(_("Write"), icon="mail", on=self.letters_requested.emit)
+        top, sums, steps = SidePanelSection(), SidePanelSection(), SidePanelSection()
+        top.add(self.figure, self.shares)
+        self._after = wrap_layout(row(label(_("After correction")), None, self.after))
+        sums.add(row(self._called, None, self.before), self._after)
+        steps.add(self._steps_title, self._steps, 4, self.with_letter, row(self.letters, None))
+        for section in (top, sums, steps):
+            self.add_section(section)
+        self.body.add(None)
+        self.correct = button(format_correct_calls_label(0), "primary", icon="check", on=self.correct_requested.emit)
+        self.set_foot(self.correct, None)
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            within = Qt.ShortcutContext.WidgetWithChildrenShortcut
+            QShortcut(QKeySequence(keys), self, autoRepeat=False, context=within).activated.connect(self.correct.click)
+
+    def show_detail(self, headcounts: HeadcountDetail, *, is_read_only: bool) -> None:
+        """Show the totals and kinds of the pending corrections; there must be a campaign."""
+        assert headcounts.campaign is not None
+        rows, code = headcounts.to_correct, headcounts.currency
+        count, change = len(rows), sum((entry.change for entry in rows), ZERO)
+        more, fewer = sum(entry.change > 0 for entry in rows), sum(entry.change < 0 for entry in rows)
+        title = ngettext("{count} changes bracket", "{count} change bracket", count)
+        if count != sum(bool(entry.change) for entry in headcounts.rows):  # the list also counts corrected calls
+            title = ngettext("{count} call to correct", "{count} calls to correct", count)
+        self.title.setText(title if count else format_correct_calls_label(0))
+        self.figure.setText(format_signed_money(change, code))
+        self.figure.setVisible(bool(count))
+        shares = (
+            ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
+            ngettext("{count} will pay less", "{count} will pay less", fewer) if fewer else "",
+        )
+        over = _("The year {year} is over: headcounts will serve for the next call.", year=headcounts.campaign.label)
+        none = _("A call is offered here as soon as a headcount takes it to another bracket.")
+        self.shares.setText((", ".join(filter(None, shares)) if count else none) if headcounts.is_open else over)
+        self._called.setText(_("Called for {year}", year=headcounts.campaign.label))
+        self.before.setText(format_money(headcounts.called, code))
+        self.after.setText(format_money(headcounts.called + change, code))
+        clear_layout(self._steps)
+        for icon, tone, title, detail in _iter_steps(headcounts.rows, code, self._has_invoices):
+            texts = column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=1)
+            self._steps.addWidget(wrap_layout(row(IconTile(icon, tone, 32), (texts, 1), spacing=10)))
+        show_added_widgets(self._steps)
+        self._steps_title.setVisible(bool(self._steps.count()))
+        letter = ngettext("Prepare the letter that says so", "Prepare the letter to the {count}", count)
+        self.with_letter.setText(letter)
+        for widget in (self._after, self.with_letter):
+            widget.setVisible(bool(count))
+        corrected_count = sum(entry.outcome is HeadcountOutcome.CORRECTED for entry in headcounts.rows)
+        self.letters.setText(ngettext("Write to the one corrected", "Write to the {count} corrected", corrected_count))
+        self.letters.setVisible(bool(corrected_count) and not count)
+        self.correct.setText(format_correct_calls_label(count))
+        self.correct.setEnabled(bool(count) and not is_read_only)
+
+
+def _iter_steps(
+    rows: Sequence[DueHeadcountRow], currency: str, has_invoices: bool
+) -> Iterator[tuple[str, str, str, str]]:
+    """Yield (icon, tone, title, detail) for each kind of correction or exclusion among the rows."""
+
+    def with_outcome(outcome: HeadcountOutcome) -> list[DueHeadcountRow]:
+        return [entry for entry in rows if entry.outcome is outcome]
+
+    if count := len(with_outcome(HeadcountOutcome.AMEND)):
+        title = ngettext("{count} call not paid yet", "{count} calls not paid yet", count)
+        yield "edit", "info", title, _("Amount corrected, same reference")
+    if paid := with_outcome(HeadcountOutcome.COMPLEMENT):
+        amount = format_money(sum((entry.change for entry in paid), ZERO), currency)
+        title = ngettext("{count} paid already, if only in part", "{count} paid already, if only in part", len(paid))
+        yield "plus", "warn", title, _("A complement, with 30 days at least to pay it: {amount} in all", amount=amount)
+    if over := with_outcome(HeadcountOutcome.CREDIT):
+        excess = sum((entry.basis.paid - (entry.price or ZERO) for entry in over if entry.basis), ZERO)
+        title = ngettext("{count} has paid too much", "{count} have paid too much", len(over))
+        yield (
+            "minus",
+            "warn",
+            title,
+            _("{amount} kept as credit, for the next call", amount=format_money(excess, currency)),
+        )
+    if count := len(with_outcome(HeadcountOutcome.INVOICED)):
+        title = ngettext("{count} invoiced is left out", "{count} invoiced are left out", count)
+        remedy = (
+            _("First cancel the invoice by a credit note, in the campaign")
+            if has_invoices
+            else _("To cancel an invoice, switch on “Invoices” in Settings › Features")
+        )
+        yield "file", "plum", title, remedy
+    if count := len(with_outcome(HeadcountOutcome.BY_HAND)):
+        title = ngettext("{count} changed by hand is left out", "{count} changed by hand are left out", count)
+        yield "note", "plum", title, _("If it is to change all the same: right click, “Correct the call”")
+
 
 _SPREADSHEET_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 _MARGINS = (12, 10, 16, 10)

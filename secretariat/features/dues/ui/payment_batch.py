@@ -24,13 +24,16 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UnpaidTicket,
 )
 from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.dues.ui.batch_payment_form_state import BatchEntry, build_correction_entry
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.dues.ui.payment_batch_columns import batch_columns, number_batch_lines, sum_batch_lines
-from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow
+from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntry, BatchEntryRow, build_correction_entry
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
-from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
+from secretariat.features.dues.ui.payment_batch_summary import (
+    PaymentBatchSummary,
+    batch_columns,
+    number_batch_lines,
+    sum_batch_lines,
+)
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import date
+from decimal import Decimal
+from uuid import uuid4
 
 from PySide6.QtCore import QEvent, QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QResizeEvent
@@ -13,18 +15,20 @@ from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.core.locale_formatting import format_money
-from secretariat.features.dues.rules import ZERO, PaymentMethod
-from secretariat.features.dues.service.duplicate_payments import DuplicateChequeError
-from secretariat.features.dues.ui.batch_payment_form_state import BatchEntry, get_member_hint
-from secretariat.features.dues.ui.payment_batch_optional_fields import (
-    ALIGN_TOP,
-    DeferredDepositLine,
-    OtherMemberLine,
-    align_with_fields,
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.money import get_currency
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine, UnpaidTicket
+from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
+from secretariat.features.dues.service.payments import DuplicateChequeError
+from secretariat.features.dues.ui.payment_batch_payer_field import (
+    BatchPayerEdit,
+    PayerCache,
+    PayerChoice,
+    format_no_dues_reason,
 )
-from secretariat.features.dues.ui.payment_batch_payer_field import BatchPayerEdit, PayerCache
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
@@ -32,6 +36,8 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     column,
     divider_line,
+    icon_button,
+    label,
     row,
     set_shown,
     with_accessible_name,
@@ -44,6 +50,190 @@ from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+
+ALIGN_TOP = Qt.AlignmentFlag.AlignTop
+
+
+def align_with_fields(*widgets: QWidget) -> QWidget:
+    """Stack widgets under a blank label, so that they line up with the labelled fields beside them."""
+    return wrap_layout(column(label(" ", "field"), *widgets, None, spacing=4))
+
+
+class OtherMemberLine(QWidget):
+    """Enter another member and its part of a payment, or keep the excess as credit instead."""
+
+    closed = Signal()
+    credit_requested = Signal()
+
+    def __init__(self, cache: PayerCache, screen: QWidget, payer: BatchPayerEdit) -> None:
+        super().__init__()
+        self.name, self.part = BatchPayerEdit(cache, screen, payer), MoneyEdit(currency=get_currency(cache.currency))
+        self.name_field, self.part_field = FieldRow(_("Also pays for"), self.name), FieldRow(_("Its part"), self.part)
+        self.credit = button("", "link", on=self.credit_requested.emit)
+        self.remove = icon_button("x", _("Take this line away"), on=self.closed.emit)
+        rest = align_with_fields(wrap_layout(row(self.remove, self.credit, None)))
+        layout = row((self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), (rest, 1), spacing=12)
+        self.setLayout(layout)
+
+    @property
+    def is_blank(self) -> bool:
+        return not (self.name.text().strip() or self.part.text().strip())
+
+
+class DeferredDepositLine(QWidget):
+    """Enter the date from which a cheque may be deposited."""
+
+    closed = Signal()
+
+    def __init__(self, today: Callable[[], date]) -> None:
+        super().__init__()
+        self.day = DateEdit(DateTense.COMING, today=today)
+        self.field = FieldRow(_("To be banked from"), self.day)
+        self.field.setFixedWidth(280)
+        self.remove = icon_button("x", _("Bank it with the others"), on=self.closed.emit)
+        self.setLayout(row((self.field, ALIGN_TOP), align_with_fields(self.remove), None, spacing=12))
+
+
+FieldHint = tuple[str, str]
+"""The (state, text) shown under a field."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BatchEntry:
+    """Hold the values of the entry row; ``others`` are the other members paid for, each with an amount."""
+
+    method: PaymentMethod
+    paid_on: date | None
+    payer: PayerChoice | None = None
+    amount: Decimal | None = None
+    number: str = ""
+    bank: str = ""
+    reference: str = ""
+    others: tuple[tuple[PayerChoice, Decimal], ...] = ()
+    kept_until: date | None = None
+    keeps_credit: bool = False
+    operation: str = field(default_factory=lambda: uuid4().hex)
+    corrected: PaymentBatchLine | None = None
+
+    @property
+    def party_id(self) -> int | None:
+        return self.payer.party_id if self.payer is not None else None
+
+    @property
+    def own_amount(self) -> Decimal:
+        """Return the amount left for the payer after the other members' parts."""
+        return (self.amount or ZERO) - sum((part for _member, part in self.others), ZERO)
+
+    def compute_excess(self, cache: PayerCache) -> Decimal:
+        """Return the amount paid beyond the payer's dues; zero for an unknown payer, who is matched later."""
+        return (
+            max(self.own_amount - cache.get_account(self.party_id).remaining, ZERO)
+            if self.party_id is not None
+            else ZERO
+        )
+
+    def find_unpaid_ticket(self, cache: PayerCache) -> UnpaidTicket | None:
+        """Return an unpaid event ticket that this payment may be for; None if the amount fits the dues."""
+        tickets, account = cache.unpaid_tickets.get(self.party_id or 0, ()), cache.get_account(self.party_id)
+        if account.dues and self.own_amount in (account.expected_amount, account.remaining):
+            return None
+        same = (ticket for ticket in tickets if ticket.left in (self.own_amount, self.compute_excess(cache)))
+        return next(same, tickets[0] if tickets and (self.compute_excess(cache) or not account.dues) else None)
+
+    def build_command(self, cache: PayerCache, *, is_another: bool) -> RecordPayment:
+        """Build the command that records the payment; payer and date must be set. Raises ``ValidationError``."""
+        assert self.payer is not None
+        assert self.paid_on is not None
+        parts: dict[int, Decimal] = {}
+        for member, part in ((self.payer, self.own_amount), *self.others):
+            parts |= _split_amount(cache.get_account(member.party_id), part).parts
+        is_cheque = self.method is PaymentMethod.CHEQUE
+        return RecordPayment(
+            party_id=self.party_id,
+            payer=self.payer.name if self.party_id is None else "",
+            operation=self.operation,
+            paid_on=self.paid_on,
+            amount=self.amount or ZERO,
+            method=self.method,
+            cheque_number="".join(self.number.split()) if is_cheque else "",
+            bank=self.bank if is_cheque else "",
+            reference=self.reference if not is_cheque or self.corrected else "",
+            deposit_from=self.kept_until if is_cheque else None,
+            allocation=parts,
+            keep_credit=self.keeps_credit,
+            owed=cache.get_account(self.party_id).owed,
+            is_another=is_another,
+        )
+
+    def get_amount_hint(self, cache: PayerCache) -> FieldHint:
+        """Return the hint comparing the amount with the dues, such as « Reste 300,00 € »."""
+        account = cache.get_account(self.party_id)
+        if self.party_id is None or not self.amount:
+            return "", ""
+        if not self.keeps_credit and (ticket := self.find_unpaid_ticket(cache)) and ticket.left == self.own_amount:
+            return "warning", _("For a place?")
+        if excess := self.compute_excess(cache):
+            hint = ("ok", _("{amount} as credit")) if self.keeps_credit else ("warning", _("{amount} too much"))
+            return hint[0], hint[1].format(amount=format_money(excess, cache.currency))
+        if self.own_amount in (account.expected_amount, account.remaining):
+            return "ok", _("What is owed")
+        return "warning", _(
+            "Left: {amount}", amount=format_money(account.remaining - max(self.own_amount, ZERO), cache.currency)
+        )
+
+    def get_bank_hint(self, cache: PayerCache) -> FieldHint:
+        """Return a hint such as « Comme en 2026 » if the bank is that of the payer's last cheque."""
+        account = cache.get_account(self.party_id)
+        return ("ok", _("As in {year}", year=str(account.bank_year))) if self.bank == account.bank != "" else ("", "")
+
+
+def get_member_hint(cache: PayerCache, member: PayerChoice | None, amount: Decimal) -> FieldHint:
+    """Return the hint naming the dues that an amount pays, such as « Cotisation 2027 : sera réglée »."""
+    if member is None:
+        return "", ""
+    account = cache.get_account(member.party_id)
+    if not account.dues:
+        text = (
+            _("No member: to be matched") if member.party_id is None else format_no_dues_reason(cache, member.party_id)
+        )
+        return "warning", text
+    parts = _split_amount(account, amount).parts or account.expected
+    years = format_list(list(dict.fromkeys(account.labels[due_id] for due_id in parts)))
+    owed = sum((due.balance for due in account.dues if due.id in parts), ZERO)
+    if amount == owed:
+        return "ok", _("Dues {year}: will be settled", year=years)
+    return "ok", _("Dues {year}: {amount}", year=years, amount=format_money(owed, cache.currency))
+
+
+def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> BatchEntry:
+    """Convert a recorded batch payment back into an entry, so that it can be corrected."""
+
+    def build_choice(party_id: int | None, name: str) -> PayerChoice:
+        text = next((format_payer_label(payer) for payer in cache.payers if payer.party_id == party_id), name)
+        return PayerChoice(party_id=party_id, name=name, display_text=text)
+
+    others: dict[PayerChoice, Decimal] = {}
+    for share in line.shares:
+        if share.party_id != line.party_id:
+            other = build_choice(share.party_id, share.name)
+            others[other] = others.get(other, ZERO) + share.amount
+    return BatchEntry(
+        method=line.method,
+        paid_on=line.paid_on,
+        payer=build_choice(line.party_id, line.name),
+        amount=line.amount,
+        number=line.cheque_number,
+        bank=line.bank,
+        reference=line.reference,
+        others=tuple(others.items()),
+        kept_until=line.kept_until,
+        keeps_credit=bool(line.credit),
+        corrected=line,
+    )
+
+
+def _split_amount(account: PayerAccount, amount: Decimal) -> PaymentSplit:
+    return split_payment(amount, account.dues, account.expected if amount == account.expected_amount else None)
 
 
 class BatchEntryRow(CardPanel):
@@ -315,11 +505,11 @@ class BatchEntryRow(CardPanel):
             is_over = entry.kept_until is not None and entry.kept_until <= self._today()
             problem = _get_field_error(self.later.day, N_("Type the day that is agreed, or take this line away."))
             checks.append((self.later.field, problem or (_("Type a day to come.") if is_over else "")))
-        for field, problem in checks:
+        for checked_field, problem in checks:
             if problem:
-                assert isinstance(field.control, QLineEdit)
-                self.focus(field.control)
-                field.set_state("error", problem)
+                assert isinstance(checked_field.control, QLineEdit)
+                self.focus(checked_field.control)
+                checked_field.set_state("error", problem)
                 return False
         if problem := _get_field_error(self.paid_on, N_("Type the day on which it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))

@@ -2,32 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from typing import Any
 from uuid import uuid4
 
-from PySide6.QtCore import QStringListModel, Qt, Signal
+from PySide6.QtCore import QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QVBoxLayout, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.errors import UserError
+from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rows import OpenDue, PaymentDraft
+from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
-from secretariat.features.dues.ui.payment_allocation_card import AllocationCard
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
+from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     KeyCap,
+    Pill,
     button,
     clear_layout,
     column,
@@ -43,6 +49,117 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form, is_s
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class _AllocationLine(QWidget):
+    """Show one due with its part of the payment and its remaining balance."""
+
+    ticked = Signal()
+
+    def __init__(self, due: OpenDue, *, can_untick: bool, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.due = due
+        self.box = QCheckBox(self)
+        self.box.setChecked(True)
+        self.box.setVisible(can_untick)
+        self.box.setAccessibleName(_("Pay {reference}", reference=due.reference))
+        self.box.toggled.connect(lambda _on: self.ticked.emit())
+        self.part = label("", "strong")
+        self.rest = label("", "strong")
+        self.setLayout(
+            row(
+                self.box,
+                Pill(due.reference, small=True),
+                label(due.label, "small"),
+                None,
+                self.part,
+                4,
+                self.rest,
+                spacing=6,
+            )
+        )
+
+    def show_allocation(self, part: Decimal, currency: str) -> None:
+        """Show the amount allocated to the due and the remaining balance."""
+        rest = self.due.charge.balance - part
+        self.part.setText(format_money(part, currency) if part else "—")
+        self.rest.setText(format_money(rest, currency))
+        set_prop(self.rest, tone="" if rest else "ok")
+
+
+class AllocationCard(Panel):
+    """Show a member's open dues, oldest first; unticked dues receive no part of the payment."""
+
+    changed = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("soft", margins=(12, 6, 12, 6), spacing=4, parent=parent)
+        self._draft: PaymentDraft | None = None
+        self._amount: Decimal | None = None
+        self._lines: list[_AllocationLine] = []
+        self._balance_header: QLabel = label(_("Left after"), "small")
+        self.add(row(label(_("Allocated to"), "small"), None, self._balance_header))
+        self._box = column(spacing=0)
+        self.add(self._box)
+        self.hint_label = label("", "small", wrap=True)
+        self.add(self.hint_label)
+        self.keep_credit_box = QCheckBox()
+        self.keep_credit_box.toggled.connect(lambda _on: self.changed.emit())
+        self.add(self.keep_credit_box)
+        self.keep_credit_box.hide()
+
+    def set_draft(self, draft: PaymentDraft | None) -> None:
+        """Show a member's open dues, or hide the card for None; unticked dues stay unticked."""
+        unticked = {line.due.charge.id for line in self._lines if not line.box.isChecked()}
+        self._draft = draft
+        clear_layout(self._box)
+        self.setVisible(draft is not None)
+        if draft is None:
+            self._lines, self._amount = [], None
+            return
+        self._lines = [_AllocationLine(due, can_untick=len(draft.dues) > 1) for due in draft.dues]
+        for line in self._lines:
+            line.box.setChecked(line.due.charge.id not in unticked)
+            line.ticked.connect(self._update_split)
+            self._box.addWidget(line)
+        hint = "" if draft.dues else _("Nothing is owed: what is paid can be kept as credit.")
+        if draft.credit:
+            hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
+        self.hint_label.setText(hint)
+        self.hint_label.setVisible(bool(hint))
+        self._balance_header.setVisible(bool(draft.dues))
+        self.keep_credit_box.setChecked(False)
+        self.set_amount(self._amount)
+
+    def set_amount(self, amount: Decimal | None) -> None:
+        """Set the payment amount and recompute its split among the dues."""
+        self._amount = amount
+        self._update_split()
+
+    def compute_split(self) -> PaymentSplit:
+        """Split the payment amount among the ticked dues, oldest first."""
+        charges = [line.due.charge for line in self._lines if line.box.isChecked()]
+        return split_payment(self._amount or ZERO, charges)
+
+    def get_manual_allocation(self) -> Mapping[int, Decimal] | None:
+        """Return the amounts by due id if a due was unticked, or None for the default allocation."""
+        return None if all(line.box.isChecked() for line in self._lines) else self.compute_split().parts
+
+    @property
+    def excess(self) -> Decimal:
+        """Return the part of the payment that exceeds the ticked dues."""
+        return self.compute_split().rest
+
+    def _update_split(self) -> None:
+        if self._draft is None:
+            return
+        split = self.compute_split()
+        for line in self._lines:
+            line.show_allocation(split.parts.get(line.due.charge.id, ZERO), self._draft.currency)
+        self.keep_credit_box.setVisible(split.rest > 0)
+        self.keep_credit_box.setText(_("Keep {rest} as credit", rest=format_money(split.rest, self._draft.currency)))
+        self.changed.emit()
+
 
 _COMPACT_HEIGHT = 480
 
@@ -362,3 +479,71 @@ class _TaskRow(QWidget):
 
     def _on_clicked(self) -> None:
         self._task.call()
+
+
+class PaymentPanelController(QObject):
+    """Load a member's open dues into ``panel`` and record the payment entered; emits ``done`` afterwards."""
+
+    done = Signal()
+
+    def __init__(self, context: UiContext, view: QWidget) -> None:
+        super().__init__(view)
+        self._context, self._view, self._app = context, view, context.opened
+        self.panel = PaymentPanel(context)
+        self.panel.recorded.connect(self._record)
+        self.panel.payer_chosen.connect(self.load_member)
+        payers = LiveQuery(view, context, lambda app: app.dues.payers(), self.panel.payer.set_payers)
+        if view.isVisible():
+            payers.reload_if_stale()
+
+    def load_member(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> Job:
+        """Load a member's open dues in the background and pass them to ``show``, or to the panel."""
+        app = self._app
+        return act(
+            self._context,
+            lambda _progress: app.dues.payment_draft(party_id),
+            on_done=show or self.panel.set_draft,
+            owner=self._view,
+        )
+
+    def begin_entry(self, party_id: int) -> None:
+        """Load a member's open dues into the payment panel and focus its first field."""
+
+        def on_loaded(draft: PaymentDraft) -> None:
+            self.panel.set_draft(draft)
+            self.panel.begin_entry()
+
+        self.load_member(party_id, on_loaded)
+
+    def refresh(self) -> None:
+        """Reload the current member's open dues, keeping any unsaved input."""
+
+        def show(draft: PaymentDraft) -> None:
+            if self.panel.party_id == draft.party_id:
+                self.panel.set_draft(draft)
+
+        if self.panel.party_id is not None:
+            self.load_member(self.panel.party_id, show)
+
+    def _record(self, command: RecordPayment) -> None:
+        def on_error(error: UserError) -> None:
+            if not isinstance(error, DuplicatePaymentError):
+                self.panel.show_error(error)
+                if command.party_id is not None:
+                    self.load_member(command.party_id)
+            elif confirm_duplicate_payment(self._context, self._view, error):
+                self._record(replace(command, is_another=True))
+
+        def on_recorded(_payment_id: object) -> None:
+            self.panel.clear_after_recording()
+            self.done.emit()
+
+        submit_form_command(
+            self._context,
+            self.panel.form,
+            command,
+            self._app.dues.record_payment,
+            on_done=on_recorded,
+            on_refused=on_error,
+            owner=self._view,
+        )

@@ -16,7 +16,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import MemberRoute, SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rows.scales import ScaleDetail
+from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
 from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip

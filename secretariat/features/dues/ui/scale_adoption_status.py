@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.features.dues.commands import LinkScaleResolution
 from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rows.scales import AssemblyResolution, AssemblyVotes
+from secretariat.features.dues.rows.scales_and_headcounts import AssemblyResolution, AssemblyVotes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

@@ -2,22 +2,441 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from decimal import Decimal
 from itertools import islice
 
-from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtCore import QEvent, QObject, QRegularExpression, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QRegularExpressionValidator
+from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.money import get_currency
-from secretariat.features.dues.rows.scales import ForecastDetail, ScaleDetail
-from secretariat.features.dues.rules.reductions import Reduction
-from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
-from secretariat.features.dues.ui.scale_bracket_editor import BracketRow, ScaleCategoryCard
-from secretariat.features.dues.ui.scale_reductions_editor import ReductionsCard
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import MINUS, format_money, format_percent
+from secretariat.core.money import Currency, get_currency
+from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE
+from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ForecastDetail, ScaleDetail
+from secretariat.features.dues.rules.income_forecast import Forecast, ForecastTotal
+from secretariat.features.dues.rules.reductions import (
+    REDUCTION_PARAMETERS,
+    Reduction,
+    ReductionKind,
+    format_reduction_rule,
+)
+from secretariat.features.dues.rules.scale_brackets import (
+    BracketStartError,
+    InvalidBracketError,
+    ScaleLineRow,
+    find_bracket_errors,
+)
+from secretariat.features.dues.text.income_forecast import format_amount_change, format_members_count
 from secretariat.ui.ensure_visible import scroll_into_view
-from secretariat.ui.widgets.basic_controls import clear_layout, column, show_added_widgets
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    show_added_widgets,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+
+LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
+
+
+class ScaleEffectLabel(QWidget):
+    """Show beside a scale amount its member count and income change; keeps its width when empty."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.count, self.change = label("", "small"), label("", "strong")
+        self.change.setMinimumWidth(96)
+        self.change.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.setLayout(row(self.count, self.change))
+
+    def show_effect(self, count: str, change: str, *, is_unchanged: bool = False) -> None:
+        """Show the member count and the income change, in small type if unchanged."""
+        self.count.setText(count)
+        self.change.setText(change)
+        set_prop(self.change, role="small" if is_unchanged else "strong")
+
+
+class BracketRow(QWidget):
+    """Edit the bounds and amount of one bracket and show its error; an empty upper bound is unlimited."""
+
+    edited = Signal()
+    upper_bound_changed = Signal(int)
+    remove_requested = Signal()
+
+    def __init__(self, line: ScaleLineRow | None, currency: Currency, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.from_edit = _build_number_edit(_("From how many employees"), line.from_headcount if line else 0)
+        self.to_edit = _build_number_edit(_("To how many employees"), line.to_headcount if line else None)
+        self.to_edit.setPlaceholderText(_("and more"))
+        self.amount = with_accessible_name(
+            MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
+        )
+        self.invalid_field: SelectOnFocusEdit = self.amount
+        self.remove = icon_button("x", _("Remove this bracket"), on=self.remove_requested.emit)
+        self.message: QLabel = label("", "small", tone="bad", wrap=True)
+        self.message.hide()
+        self._bounds = wrap_layout(
+            row(
+                label(pgettext("bracket", "from"), "small"),
+                self.from_edit,
+                label(pgettext("bracket", "to"), "small"),
+                self.to_edit,
+                label(_("employees:"), "small"),
+                None,
+            )
+        )
+        self._flat_label = ElidedLabel(_("the same for all:"), "small")
+        for widget in (self._flat_label, self._bounds):
+            widget.setFixedWidth(LEAD_WIDTH)
+        self.split = icon_button("plus", _("Add a bracket"))
+        self.effect_label = ScaleEffectLabel()
+        buttons = row(self.remove, self.split, spacing=0)
+        cells = row(self._flat_label, self._bounds, self.amount, buttons, None, self.effect_label)
+        self.setLayout(column(cells, self.message, spacing=2))
+        self.to_edit.textEdited.connect(lambda text: self.upper_bound_changed.emit(int(text)) if text else None)
+        for edit in (self.from_edit, self.to_edit, self.amount):
+            edit.textEdited.connect(lambda _text: self.edited.emit())
+        self.amount.editingFinished.connect(lambda: self.edited.emit() if self.has_unparsed_amount else None)
+
+    @property
+    def has_unparsed_amount(self) -> bool:
+        """Return whether the amount field has lost focus with text that cannot be parsed."""
+        return bool(self.amount.text().strip()) and self.amount.value() is None and not self.amount.hasFocus()
+
+    def build_line(self, category: CategoryChoice) -> ScaleLineRow:
+        """Build a scale line from the fields; a missing amount becomes −1, which fails validation."""
+        amount = self.amount.value()
+        return ScaleLineRow(
+            category_id=category.id,
+            category=category.name,
+            from_headcount=int(self.from_edit.text() or 0),
+            to_headcount=int(self.to_edit.text()) if self.to_edit.text() else None,
+            amount=Decimal(-1) if amount is None else amount,
+        )
+
+    def find_amount_error(self) -> UserError | None:
+        """Return the error for a missing or invalid amount, or None."""
+        try:
+            return None if self.amount.checked_value() is not None else UserError(N_("Type an amount: 0 for no dues."))
+        except UserError as error:
+            return error
+
+    def show_error(self, error: UserError | None) -> None:
+        """Show an error and highlight its field; None clears the error."""
+        self.message.setText(str(error or ""))
+        self.message.setVisible(error is not None)
+        is_bound, is_start = isinstance(error, InvalidBracketError), isinstance(error, BracketStartError)
+        self.invalid_field = self.from_edit if is_start else self.to_edit if is_bound else self.amount
+        for edit in (self.from_edit, self.to_edit, self.amount):
+            set_prop(edit, state="error" if error is not None and edit is self.invalid_field else "")
+
+    def set_flat(self, is_flat: bool, title: str = "") -> None:
+        """Show the row as a flat amount without bounds; with a ``title``, it also replaces the card header."""
+        self._flat_label.setText(title or _("the same for all:"))
+        set_prop(self._flat_label, role="strong" if title else "small")
+        self.split.setVisible(bool(title) and not self.amount.isReadOnly())
+        self._flat_label.setVisible(is_flat)
+        self._bounds.setVisible(not is_flat)
+
+    def set_read_only(self, is_read_only: bool) -> None:
+        for edit in (self.from_edit, self.to_edit, self.amount):
+            set_prop(edit, readOnly=is_read_only)  # before setReadOnly, after which nothing is left to restyle
+            edit.setReadOnly(is_read_only)
+        self.remove.setVisible(not is_read_only)
+
+
+class ScaleCategoryCard(CardPanel):
+    """Edit the scale amounts of one category; emits ``changed`` on each user edit.
+
+    With ``is_brief``, a flat amount takes a single line.
+    """
+
+    changed = Signal()
+
+    def __init__(
+        self,
+        category: CategoryChoice,
+        lines: tuple[ScaleLineRow, ...],
+        currency: Currency,
+        *,
+        is_read_only: bool,
+        is_brief: bool = False,
+        parent: QWidget | None = None,
+    ) -> None:
+        super().__init__(margins=(16, 9, 16, 9), spacing=6, parent=parent)
+        self.category, self._currency, self._is_brief = category, currency, is_brief
+        self.rows: list[BracketRow] = []
+        members = ngettext("{count} active member", "{count} active members", category.member_count)
+        self.add_bracket = button(_("Add a bracket"), "link", icon="plus", on=self.add_row, compact=True)
+        self._head = wrap_layout(row(label(category.name, "strong"), label(members, "small"), None, self.add_bracket))
+        self._box = column(spacing=4)
+        self.add(self._head, self._box)
+        self._hint = label("", "small", wrap=True)
+        self.add(self._hint)
+        self._is_read_only = is_read_only
+        self.add_bracket.setVisible(not is_read_only)
+        for line in lines:
+            self._append_row(BracketRow(line, currency))
+        self._update_hint()
+
+    def add_row(self) -> None:
+        """Append a higher headcount bracket, giving the previous last one an upper bound."""
+        start = 0
+        if self.rows:
+            last = self.rows[-1]
+            if not last.to_edit.text():
+                last.to_edit.setText(str(int(last.from_edit.text() or 0) + 9))
+            start = int(last.to_edit.text()) + 1
+        bracket = BracketRow(None, self._currency)
+        bracket.from_edit.setText(str(start))
+        self._append_row(bracket)
+        bracket.amount.setFocus()
+        self._update_hint()
+        self.changed.emit()
+
+    def lines(self) -> tuple[ScaleLineRow, ...]:
+        return tuple(bracket.build_line(self.category) for bracket in self.rows)
+
+    def show_effects(self, effects: Sequence[ForecastTotal] | None, *, is_compared: bool) -> None:
+        """Show each bracket's member count and, if ``is_compared``, its income change; None clears them."""
+        for index, bracket in enumerate(self.rows):
+            if self.category.is_honorary:
+                bracket.effect_label.show_effect(
+                    format_members_count(self.category.member_count), _("exempt"), is_unchanged=True
+                )
+            elif effects is None:
+                bracket.effect_label.show_effect("", "")
+            else:
+                effect, shows_change = effects[index], is_compared and bracket.build_line(self.category).amount >= 0
+                change = (
+                    format_amount_change(effect.change, self._currency.code) if shows_change and effect.count else ""
+                )
+                bracket.effect_label.show_effect(
+                    format_members_count(effect.count), change, is_unchanged=not effect.change
+                )
+
+    def _append_row(self, bracket: BracketRow) -> None:
+        bracket.split.clicked.connect(self.add_row)
+        bracket.set_read_only(self._is_read_only)
+        bracket.edited.connect(self.changed)
+        bracket.upper_bound_changed.connect(lambda count: self._update_next_lower_bound(bracket, count))
+        bracket.remove_requested.connect(lambda: self._remove_row(bracket))
+        self.rows.append(bracket)
+        self._box.addWidget(bracket)
+
+    def _update_next_lower_bound(self, before: BracketRow, count: int) -> None:
+        for following in self.rows[self.rows.index(before) + 1 :][:1]:
+            following.from_edit.setText(str(count + 1))
+
+    def _remove_row(self, removed: BracketRow) -> None:
+        index = self.rows.index(removed)
+        was_last = index == len(self.rows) - 1
+        self.rows.remove(removed)
+        self._box.removeWidget(removed)
+        removed.hide()
+        removed.deleteLater()
+        # Extend the neighbouring bracket so that every headcount stays covered.
+        if was_last and self.rows:
+            self.rows[-1].to_edit.clear()
+        elif self.rows:
+            self.rows[index].from_edit.setText(removed.from_edit.text())
+        self._update_hint()
+        self.changed.emit()
+
+    def _update_hint(self) -> None:
+        hint = ""
+        is_flat = len(self.rows) == 1 and self.lines()[0].is_flat
+        for bracket in self.rows:
+            bracket.set_flat(is_flat, self.category.name if is_flat and self._is_brief else "")
+        self._head.setVisible(not (is_flat and self._is_brief))
+        if not self.rows:
+            hint = (
+                _("Exempt: its members are not called and are never late.")
+                if self.category.is_honorary
+                else _("No amount: the members of this category cannot be called.")
+            )
+        self._hint.setText(hint)
+        self._hint.setVisible(bool(hint))
+
+
+def _build_number_edit(name: str, value: int | None) -> SelectOnFocusEdit:
+    edit = SelectOnFocusEdit("" if value is None else str(value))
+    edit.setValidator(QRegularExpressionValidator(QRegularExpression("[0-9]{0,7}"), edit))
+    edit.setFixedWidth(70)
+    edit.setAccessibleName(name)
+    return edit
+
+
+_RULES = tuple((kind, parameter) for kind, parameters in REDUCTION_PARAMETERS.items() for parameter in parameters)
+_DEFAULT_RULES = (
+    Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50),
+    Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30),
+    Reduction(kind=ReductionKind.FIRST_YEAR, percent=50),
+    Reduction(kind=ReductionKind.AHEAD, parameter=2, percent=10),
+)
+_TICK_WIDTH = 24
+
+
+class PercentEdit(CountEdit):
+    """Edit a whole discount percentage; « 50 », « -50 » and « −50 % » are equivalent."""
+
+    def _parse(self, text: str) -> int:
+        value = super()._parse(text.strip().lstrip(f"-{MINUS}").removesuffix("%"))
+        if value > 100:
+            raise UserError(INVALID_PERCENT_MESSAGE)
+        return value
+
+    def _format(self, value: int) -> str:
+        return format_percent(Decimal(-value) / 100)
+
+
+class ReductionRuleRow(QWidget):
+    """Edit one reduction rule; the ``complete`` link leads to the members with missing founding dates."""
+
+    edited = Signal()
+
+    def __init__(self, rule: Reduction, *, is_read_only: bool) -> None:
+        super().__init__()
+        self.applied = with_accessible_name(QCheckBox(), _("Apply this reduction"), width=_TICK_WIDTH)
+        self.applied.setChecked(rule.is_applied)
+        choices = ComboField([(index, format_reduction_rule(*option)) for index, option in enumerate(_RULES)])
+        self.kind = with_accessible_name(choices, _("Who gets the reduction"), width=LEAD_WIDTH - _TICK_WIDTH - 8)
+        self.kind.set_value(_RULES.index((rule.kind, rule.parameter)))
+        self.percent = with_accessible_name(
+            PercentEdit(INVALID_PERCENT_MESSAGE), _("Percentage taken off"), width=AMOUNT_WIDTH
+        )
+        self.percent.set_value(rule.percent or None)
+        self.remove = icon_button("x", _("Remove this rule"))
+        self.effect_label = ScaleEffectLabel()
+        self.message = label("", "small", tone="bad", wrap=True)
+        self.complete = button("", "link", compact=True)
+        for widget in (self.message, self.complete):
+            widget.hide()
+        self.setLayout(
+            column(
+                row(self.applied, self.kind, self.percent, self.remove, None, self.effect_label),
+                self.message,
+                row(_TICK_WIDTH, self.complete, None),
+                spacing=2,
+            )
+        )
+        for signal in (self.applied.toggled, self.kind.activated, self.percent.textEdited):
+            signal.connect(lambda _value: self.edited.emit())
+        self.percent.editingFinished.connect(self.validate)
+        set_prop(self.percent, readOnly=is_read_only)
+        self.percent.setReadOnly(is_read_only)
+        self.applied.setEnabled(not is_read_only)
+        self.kind.setEnabled(not is_read_only)
+        set_shown(self.remove, not is_read_only)
+
+    def rule(self) -> Reduction:
+        """Return the reduction as entered; a missing percentage becomes 0, which fails validation."""
+        kind, parameter = _RULES[self.kind.value()]
+        return Reduction(
+            kind=kind, parameter=parameter, percent=self.percent.value() or 0, is_applied=self.applied.isChecked()
+        )
+
+    def validate(self) -> None:
+        """Show an error if the percentage is missing or invalid."""
+        self.show_error(None if self.percent.value() else UserError(INVALID_PERCENT_MESSAGE))
+
+    def show_error(self, error: UserError | None) -> None:
+        """Show an error under the rule; None clears it."""
+        self.message.setText(str(error or ""))
+        self.message.setVisible(error is not None)
+        set_prop(self.percent, state="error" if error is not None else "")
+
+    def show_effect(self, effect: ForecastTotal, undated: int, currency: str) -> None:
+        """Show the rule's member count and total; omit the count if missing founding dates would falsify it."""
+        kind = self.rule().kind
+        missing = undated if kind is ReductionKind.YOUNG else 0
+        count = _("those who will join") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
+        count = "" if missing else count or format_members_count(effect.count)
+        # the amounts above are differences
+        suffix = pgettext("reduction", "in all") if effect.after else ""
+        self.effect_label.show_effect(
+            ", ".join(filter(None, (count, suffix))), format_money(effect.after, currency) if suffix else ""
+        )
+        self.complete.setText(
+            ngettext(
+                "{count} founding day is missing: complete", "{count} founding days are missing: complete", missing
+            )
+        )
+        self.complete.setVisible(bool(missing))
+
+
+class ReductionsCard(CardPanel):
+    """Edit a scale's reduction rules.
+
+    Emits ``changed`` on each user edit, and ``complete_requested`` to list members without a founding date.
+    """
+
+    changed = Signal()
+    complete_requested = Signal()
+
+    def __init__(self, rules: Sequence[Reduction], *, is_read_only: bool) -> None:
+        super().__init__(margins=(16, 10, 16, 10), spacing=6)
+        self._is_read_only = is_read_only
+        self.rows: list[ReductionRuleRow] = []
+        self.add_rule = button(_("Add a rule"), "link", icon="plus", on=self.add_row, compact=True)
+        self._box = column(spacing=4)
+        hint = ElidedLabel(_("The strongest applies, never two at once"), "small")
+        self.add(row(label(_("Reductions"), "strong"), (hint, 1), self.add_rule), self._box)
+        self.setToolTip(_("For one member only, change the amount of its due in the campaign, with the reason."))
+        self.add_rule.setVisible(not is_read_only)
+        for rule in rules:
+            self._append_row(rule)
+
+    def rules(self) -> tuple[Reduction, ...]:
+        return tuple(rule_row.rule() for rule_row in self.rows)
+
+    def add_row(self) -> None:
+        """Add the first default reduction rule whose kind is not used yet."""
+        used_kinds = {rule.kind for rule in self.rules()}
+        self._append_row(next((rule for rule in _DEFAULT_RULES if rule.kind not in used_kinds), _DEFAULT_RULES[0]))
+        self.changed.emit()
+        self.rows[-1].kind.setFocus()
+
+    def show_forecast(self, forecast: Forecast | None, currency: str) -> None:
+        """Show each rule's effect from a forecast of the current rules; None clears the effects."""
+        for index, rule_row in enumerate(self.rows):
+            if forecast is None:
+                rule_row.effect_label.show_effect("", "")
+            else:
+                rule_row.show_effect(forecast.rules[index], forecast.undated, currency)
+
+    def _append_row(self, rule: Reduction) -> None:
+        rule_row = ReductionRuleRow(rule, is_read_only=self._is_read_only)
+        rule_row.edited.connect(lambda: rule_row.show_error(None))
+        rule_row.edited.connect(self.changed)
+        rule_row.remove.clicked.connect(lambda: self._remove_row(rule_row))
+        rule_row.complete.clicked.connect(self.complete_requested)
+        self.rows.append(rule_row)
+        self._box.addWidget(rule_row)
+        rule_row.show()
+
+    def _remove_row(self, rule_row: ReductionRuleRow) -> None:
+        self.add_rule.setFocus()
+        self.rows.remove(rule_row)
+        self._box.removeWidget(rule_row)
+        rule_row.hide()
+        rule_row.deleteLater()
+        self.changed.emit()
+
 
 Amounts = tuple[tuple[ScaleLineRow, ...], tuple[Reduction, ...]]
 _NEXT_KEYS = (Qt.Key.Key_Tab, Qt.Key.Key_Return, Qt.Key.Key_Enter)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_percent, format_short_money
-from secretariat.features.dues.rows.scales import ForecastDetail
+from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.income_forecast import Forecast, PriceComparison, estimate_collected_amount
 from secretariat.features.dues.rules.scale_brackets import format_bracket

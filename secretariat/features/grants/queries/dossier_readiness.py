@@ -20,15 +20,13 @@ from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.models import Funder, GrantFile
 from secretariat.features.grants.queries import (
     compute_grant_year_total,
+    load_accounts_votes,
     load_financial_year,
     load_financial_year_containing,
     load_grants,
 )
-from secretariat.features.grants.queries.grant_details import load_accounts_votes
-from secretariat.features.grants.rows import GrantDetail, YearActivitySummary
-from secretariat.features.grants.rows.dossier import DossierDocumentRow, GrantDossier
-from secretariat.features.grants.rules import GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import (
+from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, YearActivitySummary
+from secretariat.features.grants.rules import (
     DOCUMENTS_BY_STEP,
     GAP_KEY_PREFIX,
     PROPOSED,
@@ -37,6 +35,7 @@ from secretariat.features.grants.rules.dossier_documents_and_questions import (
     STORY_KEY,
     DocumentReadiness,
     GrantDocumentKind,
+    GrantStepKind,
     get_cerfa_number,
 )
 from secretariat.features.meetings.models import Annex, Meeting, MeetingDocument

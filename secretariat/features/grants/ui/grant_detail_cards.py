@@ -10,15 +10,15 @@ from PySide6.QtCore import Signal
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.grants import text as grants_text
-from secretariat.features.grants.rows import GrantDetail, GrantRow
-from secretariat.features.grants.rows.dossier import DossierDocumentRow, GrantDossier
-from secretariat.features.grants.rules import PAYMENT_STEPS, GrantStepKind
-from secretariat.features.grants.rules.dossier_documents_and_questions import (
+from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, GrantRow
+from secretariat.features.grants.rules import (
+    PAYMENT_STEPS,
     STORY_KEY,
     DocumentReadiness,
     GrantDocumentKind,
+    GrantStepKind,
 )
-from secretariat.features.grants.text.dossier_checklist import format_document_readiness
+from secretariat.features.grants.text import format_document_readiness
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
-from secretariat.features.dues.rows.scales import AssemblyResolution, AssemblyVotes
+from secretariat.features.dues.rows.scales_and_headcounts import AssemblyResolution, AssemblyVotes
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState

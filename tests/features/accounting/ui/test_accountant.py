@@ -15,7 +15,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import AccountingRoute, PaymentsRoute
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
-from secretariat.features.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.text import format_closing_issue
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView

@@ -16,10 +16,10 @@ from secretariat.core.money import EUR
 from secretariat.core.routes import AccountingRoute, BankLinesRoute, HomeRoute, MembersImportRoute
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.bank.rules.match_proposal_types import build_category_share
+from secretariat.features.bank.rules.matching_types import build_category_share
 from secretariat.features.bank.service import BankService
+from secretariat.features.bank.ui.line_match_pane import LineSplitCard
 from secretariat.features.bank.ui.reconciliation_view import BankView
-from secretariat.features.bank.ui.split_editor import LineSplitCard
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import PaymentMethod

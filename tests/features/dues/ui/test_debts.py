@@ -13,7 +13,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import LateDuesRoute, PaymentsRoute
 from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
-from secretariat.features.dues.rows.debt_collection import CollectionStatus
+from secretariat.features.dues.rows.debts import CollectionStatus
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason

@@ -26,8 +26,8 @@ from secretariat.core.routes import (
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
 from secretariat.features.dues.rules import DuesStatus, PaymentMethod
+from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.request_dues_dialog import RequestDuesDialog
 from secretariat.ui.context import make_context
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list

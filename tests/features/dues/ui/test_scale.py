@@ -15,8 +15,8 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.request_dues_dialog import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.meetings.voting.rules.enums import ResolutionState

@@ -12,11 +12,10 @@ from PySide6.QtWidgets import QApplication, QPushButton
 from secretariat.core.routes import BankLinesRoute
 from secretariat.features.bank.service import BankService
 from secretariat.features.grants.commands import SaveGrantAnswers
-from secretariat.features.grants.rules import GrantStatus
-from secretariat.features.grants.rules.dossier_documents_and_questions import GrantDocumentKind
+from secretariat.features.grants.rules import GrantDocumentKind, GrantStatus
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui.application_and_step_forms import build_new_name_check
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
+from secretariat.features.grants.ui.forms import build_new_name_check
 from secretariat.features.grants.ui.view import GrantsView
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.statutes_pdf import statutes_pdf

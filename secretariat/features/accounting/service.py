@@ -1,0 +1,191 @@
+"""Provide the accounts of a period, export them for the accountant, and lock periods."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Collection
+from datetime import date, timedelta
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.progress import Progress
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.accounting import queries
+from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
+from secretariat.features.accounting.documents import AccountantArchive
+from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankLine
+from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
+from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.accounting.text import format_accounting_period
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.models import PeriodLock
+from secretariat.features.association.queries import load_and_hold_active_locks, load_locked_until, load_logo
+from secretariat.features.dues.models import Due, Payment
+
+
+class InvalidLockDateError(UserError):
+    """Raised when locking a date that is not past or is already locked, or unlocking one that is not locked."""
+
+
+class PeriodLockActions(BaseService):
+    """Lock and unlock the accounts. Neither action can be undone, and both stay in the history."""
+
+    locked_until = query_method(load_locked_until)
+
+    def lock(self, until: date) -> None:
+        """Lock the accounts up to and including a date. Raises ``InvalidLockDateError``."""
+        with self._store.write(N_("Accounts locked until {date}"), date=format_short_date(until)) as unit:
+            locks, today = load_and_hold_active_locks(unit.session, is_exclusive=True), self._today(unit)
+            if until >= today:
+                raise InvalidLockDateError(
+                    N_("This period is not over: it can be locked from {date} on."),
+                    date=format_short_date(until + timedelta(days=1)),
+                )
+            if locks and until <= locks[-1].until:
+                raise InvalidLockDateError(
+                    N_("The accounts are locked already, until {date}."), date=format_short_date(locks[-1].until)
+                )
+            last_line_id = unit.session.scalar(select(func.max(BankLine.id))) or 0
+            unit.add(PeriodLock(until=until, locked_on=today, locked_by=self._store.person, last_line_id=last_line_id))
+            unit.is_undoable = False
+
+    def unlock(self, command: UnlockAccounts) -> None:
+        """Unlock the accounts from a date on and mark the affected exports as withdrawn.
+
+        Earlier dates stay locked. Raises ``InvalidLockDateError`` if the date is not locked.
+        """
+        message = N_("Accounts unlocked from {date} on: {reason}")
+        with self._store.write(message, date=format_short_date(command.first_on), reason=command.reason) as unit:
+            locks, day_before = (
+                load_and_hold_active_locks(unit.session, is_exclusive=True),
+                command.first_on - timedelta(days=1),
+            )
+            lifted = [lock for lock in locks if lock.until > day_before]
+            if not lifted:
+                raise InvalidLockDateError(
+                    N_("Nothing is locked from {date} on."), date=format_short_date(command.first_on)
+                )
+            for lock in lifted:
+                lock.unlocked_on, lock.reason = self._today(unit), command.reason
+            days = (Due.called_on, Payment.paid_on, BankLine.booked_on)
+            has_past = any(unit.session.scalar(select(exists().where(day <= day_before))) for day in days)
+            if has_past and all(lock.until != day_before for lock in locks):
+                unit.add(
+                    PeriodLock(
+                        **PeriodLock.column_values(lifted[0]) | {"until": day_before, "unlocked_on": None, "reason": ""}
+                    )
+                )
+            for export in unit.session.scalars(
+                select(AccountantExport).where(AccountantExport.last_on > day_before)
+            ).all():
+                export.is_withdrawn = True
+            unit.is_undoable = False
+
+
+class EmptyPeriodError(UserError):
+    """Raised when exporting a period that has no activity."""
+
+
+class AccountingService(PeriodLockActions):
+    """Derive the accounts, export them for the accountant and lock periods."""
+
+    account_numbers = query_method(queries.load_account_numbers)
+
+    def accounts(self, span: AccountingPeriod | None = None) -> PeriodAccounts:
+        """Return the accounts of a period; by default last year while it awaits closing, else this year."""
+        with self._store.read() as unit:
+            return queries.load_period_accounts(unit.session, span, self._today(unit))
+
+    def set_account_numbers(self, command: SetAccountNumbers) -> None:
+        """Save the account numbers used by the accountant; they apply to all periods."""
+        with self._store.write(N_("Numbers of the accounts changed")) as unit:
+            check_value_unchanged(command.over, queries.load_account_numbers(unit.session))
+            rows = {row.account: row for row in unit.session.scalars(select(AccountNumber))}
+            for account, number in command.numbers.items():
+                if account in rows:
+                    rows[account].number = number
+                elif number != account.value:
+                    unit.add(AccountNumber(account=account, number=number))
+
+    def export_archive(
+        self,
+        target: Path,
+        span: AccountingPeriod,
+        pieces: Collection[AccountingDocumentKind] = tuple(AccountingDocumentKind),
+        progress: Progress | None = None,
+    ) -> AccountantExportResult:
+        """Write the accountant's ZIP archive atomically and store a copy. Does not lock the period.
+
+        An earlier archive is reused if the content is unchanged, or if the period is locked and its figures are
+        unchanged. Raises ``EmptyPeriodError``, ``InfrastructureError`` or ``OperationCancelledError``.
+        """
+        with self._store.read() as unit:
+            accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
+            if accounts.is_empty:
+                raise EmptyPeriodError(
+                    N_("Nothing happened {span}: choose another period."), span=format_accounting_period(span)
+                )
+            with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
+            originals = queries.load_original_statements(unit.session, span) if with_statements else ()
+            archive = AccountantArchive(
+                accounts, pieces, build_letterhead(accounts.association, load_logo(unit.session)), originals
+            )
+            contents, fingerprint = "/".join(archive.names), archive.compute_fingerprint()
+            previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
+        with write_atomically(target) as partial, TemporaryDirectory(prefix=partial.stem, dir=partial.parent) as folder:
+            try:
+                content = previous or archive.build_zip(register_temp_path(Path(folder)), progress or Progress())
+            except InfrastructureError as fault:  # report the archive's name, not that of a temporary file
+                raise fault.__cause__ or fault from None
+            partial.write_bytes(content)
+        digest = hashlib.sha256(content).hexdigest()
+        is_last = accounts.last_export is not None and accounts.last_export.digest == digest
+        if not is_last and not self._store.is_read_only:
+            with self._store.write(
+                N_("File for the accountant made, {span}"), span=format_accounting_period(span)
+            ) as write:
+                if len(content) <= MAX_ATTACHMENT_SIZE:
+                    store_attachment(write.session, content, file_name=target.name, media_type="application/zip")
+                write.add(
+                    AccountantExport(
+                        first_on=span.first_on,
+                        last_on=span.last_on,
+                        made_on=accounts.today,
+                        made_by=write.actor,
+                        contents=contents,
+                        digest=digest,
+                        figures=accounts.figures,
+                        words=fingerprint,
+                    )
+                )
+        return AccountantExportResult(digest=digest, names=archive.names, is_same=previous is not None)
+
+    def write_stored_archive(self, digest: str, target: Path) -> None:
+        """Write an exact copy of an earlier export. Raises ``NotFoundError`` if it was too large to store."""
+        with self._store.read() as unit:
+            content = load_attachment_content(unit.session, digest)
+        with write_atomically(target) as partial:
+            partial.write_bytes(content)
+
+
+def _find_reusable_archive(session: Session, accounts: PeriodAccounts, contents: str, fingerprint: str) -> bytes | None:
+    for export in queries.load_period_exports(session, accounts.span):
+        is_final = (
+            accounts.locking is not None and export.made_on > export.last_on and export.figures == accounts.figures
+        )
+        if not export.is_withdrawn and export.contents == contents and (is_final or export.words == fingerprint):
+            try:
+                return load_attachment_content(session, export.digest)
+            except NotFoundError:  # it was too large to be kept
+                return None
+    return None

@@ -1,0 +1,399 @@
+"""Define the bank commands, which import, list and check statements, and match their lines."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    CommandFailedError,
+    add_command,
+    add_command_group,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.errors import NotFoundError, SecretariatError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.text_normalization import normalize
+from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.features.bank.text import (
+    QUESTIONS,
+    format_accepted_lines,
+    format_bank_amount,
+    format_bank_import_result,
+    format_match_clue,
+    format_match_confirmation,
+    format_match_proof,
+    format_shares_summary,
+    format_skipped_line_notices,
+    format_statement_issue,
+)
+from secretariat.features.dues.cli.dues import find_due_by_reference
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.bank.rows import BankImportResult, ReconciliationLineRow, StatementImportResult
+    from secretariat.features.bank.service import BankService
+
+
+def add_matching_commands(bank: Any) -> None:
+    """Register the reconciliation subcommands under ``bank``."""
+    add_command(bank, "waiting", list_unmatched_lines, _("the lines to decide, with what each may be"), has_json=True)
+    add_command(
+        bank, "accept", accept_certain_matches, _("accept all the lines that are certain, in one step"), has_json=True
+    )
+    match_parser = add_command(
+        bank, "match", match_bank_line, _("say what a line is: a proposal, or these dues"), has_json=True
+    )
+    class_parser = add_command(bank, "class", classify_bank_line, _("class a line that is no dues"), has_json=True)
+    ignore_parser = add_command(
+        bank, "ignore", ignore_bank_line, _("leave a line aside; it stays in the list"), has_json=True
+    )
+    reopen_parser = add_command(
+        bank, "reopen", reopen_bank_line, _("let a line that was explained be decided again"), has_json=True
+    )
+    for parser in (match_parser, class_parser, ignore_parser, reopen_parser):
+        parser.add_argument("line", type=parse_positive_int, metavar="N")
+    exclusive_group = match_parser.add_mutually_exclusive_group()
+    exclusive_group.add_argument(
+        "--proposal", type=parse_positive_int, default=1, metavar="N", help=_("another than the first one")
+    )
+    exclusive_group.add_argument("--dues", nargs="+", metavar="COT-…", help=_("these dues, in this order"))
+    headings = [heading.value for heading in BankCategory]
+    match_parser.add_argument("--rest", choices=headings, help=_("what the dues leave over is this, not credit"))
+    class_parser.add_argument("heading", choices=headings)
+    class_parser.add_argument("--label", metavar="TEXT", default="")
+    list_parser = add_command(
+        bank, "explained", list_matched_lines, _("the lines that were matched, classed or ignored"), has_json=True
+    )
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+
+
+def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
+    """Print the bank lines still to be matched, with their ranked proposals."""
+    rows = _get_service(context.app).unmatched_lines()
+    if arguments.json:
+        echo_json(
+            [
+                _serialize_line(row) | {"proposals": [_serialize_proposal(proposal, row) for proposal in row.proposals]}
+                for row in rows
+            ]
+        )
+        return
+    for row in rows:
+        echo(
+            f"{row.id}  {format_short_date(row.line.booked_on)}  "
+            f"{format_bank_amount(row.line.amount, row.currency)}  {row.line.text}"
+        )
+        for rank, proposal in enumerate(row.proposals, 1):
+            reason = format_match_proof(proposal) if proposal.is_certain else " ; ".join(_format_clues(proposal, row))
+            echo(f"    {rank}. [{proposal.score}] {format_shares_summary(proposal.shares)} — {reason}")
+    echo(_format_unmatched_count(len(rows)))
+
+
+def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
+    """Match all bank lines that have a certain proposal, in one undoable step."""
+    app = context.app
+    rows = _get_service(app).unmatched_lines()
+    certain = [MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows if row.is_certain]
+    total, unmatched_count = _get_service(app).match(certain), _get_service(app).detail().waiting_count
+    if arguments.json:
+        echo_json({"accepted": [match.line_id for match in certain], "total": total, "waiting": unmatched_count})
+    else:
+        echo(
+            f"{format_accepted_lines(len(certain), total, app.association.detail().currency)}. "
+            f"{_format_unmatched_count(unmatched_count)}"
+        )
+
+
+def match_bank_line(context: CommandContext, arguments: Any) -> None:
+    """Match a bank line with one of its proposals, or with the dues named by ``--dues``.
+
+    Any remainder becomes credit of the last due's member, unless ``--rest`` gives a heading.
+    """
+    row = _find_unmatched_line(context.app, arguments.line)
+    if not arguments.dues:
+        if arguments.proposal > len(row.proposals):
+            raise NotFoundError(N_("This line has no such proposal: look at “bank waiting”, or name its dues."))
+        _record_match(context, arguments, row, *row.proposals[arguments.proposal - 1].shares)
+        return
+    shares, rest = [], row.line.amount
+    dues = [find_due_by_reference(context.app, reference) for reference in arguments.dues]
+    for due in dues:
+        if part := min(rest, due.balance):
+            shares.append(
+                BankLineShare(MatchKind.PAYMENT, part, due.party_id, due.id, name=due.name, number=due.reference)
+            )
+            rest -= part
+    if rest:
+        credit = BankLineShare(MatchKind.PAYMENT, rest, dues[-1].party_id, name=dues[-1].name)
+        shares.append(build_category_share(rest, BankCategory(arguments.rest)) if arguments.rest else credit)
+    _record_match(context, arguments, row, *shares)
+
+
+def classify_bank_line(context: CommandContext, arguments: Any) -> None:
+    """Assign a heading to a bank line that does not pay dues."""
+    row = _find_unmatched_line(context.app, arguments.line)
+    _record_match(
+        context, arguments, row, build_category_share(row.line.amount, BankCategory(arguments.heading), arguments.label)
+    )
+
+
+def ignore_bank_line(context: CommandContext, arguments: Any) -> None:
+    """Mark an unmatched bank line as ignored."""
+    row = _find_unmatched_line(context.app, arguments.line)
+    _record_match(context, arguments, row, BankLineShare(MatchKind.IGNORED, row.line.amount))
+
+
+def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
+    """Remove a bank line's match so that the line can be matched again."""
+    _get_service(context.app).unmatch(arguments.line)
+    if arguments.json:
+        echo_json({"line": arguments.line, "waiting": True})
+    else:
+        echo(_("Bank line to be decided again"))
+
+
+def list_matched_lines(context: CommandContext, arguments: Any) -> None:
+    """Print the bank lines that were matched, classified or ignored."""
+    rows = _get_service(context.app).matched_lines(arguments.year)
+    if arguments.json:
+        echo_json(
+            [
+                _serialize_line(row)
+                | {"shares": _serialize_shares(row.shares), "by": row.matched_by, "on": row.matched_on}
+                for row in rows
+            ]
+        )
+        return
+    echo_table(
+        (_("No."), _("Date"), _("Text"), _("Amount"), _("Noted as")),
+        [
+            (
+                row.id,
+                format_short_date(row.line.booked_on),
+                row.line.text,
+                format_bank_amount(row.line.amount, row.currency),
+                format_shares_summary(row.shares),
+            )
+            for row in rows
+        ],
+    )
+
+
+def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
+    if (line := next((row for row in _get_service(app).unmatched_lines() if row.id == line_id), None)) is None:
+        raise NotFoundError(
+            N_("No line that waits has the number {number}: look at “bank waiting”."), number=str(line_id)
+        )
+    return line
+
+
+def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
+    _get_service(context.app).match([MatchLine(line_id=row.id, shares=shares)])
+    if arguments.json:
+        echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
+    else:
+        echo(format_match_confirmation(row.line, shares, row.currency))
+
+
+def _format_unmatched_count(count: int) -> str:
+    return ngettext("{count} line is still to be decided.", "{count} lines are still to be decided.", count)
+
+
+def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
+    return row.line._asdict() | {"currency": row.currency}
+
+
+def _serialize_shares(shares: tuple[BankLineShare, ...]) -> list[dict[str, object]]:
+    return [{key: value for key, value in share._asdict().items() if not key.endswith("_id")} for share in shares]
+
+
+def _format_clues(proposal: BankMatchProposal, row: ReconciliationLineRow) -> list[str]:
+    return [f"{_(clue.about.label)} : {format_match_clue(clue, row.currency)}" for clue in proposal.clues]
+
+
+def _serialize_proposal(proposal: BankMatchProposal, row: ReconciliationLineRow) -> dict[str, object]:
+    return {
+        "score": proposal.score,
+        "certain": proposal.proof if proposal.is_certain else None,
+        "shares": _serialize_shares(proposal.shares),
+        "reasons": _format_clues(proposal, row),
+    }
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``bank`` subcommands, including those that match lines."""
+    bank = add_command_group(commands, "bank", _("what the bank says: statements and their lines"))
+    import_help = _("read statements: CSV, OFX, CFONB, CAMT, HelloAsso")
+    import_parser = add_command(bank, "import", import_statements, import_help, has_json=True)
+    import_parser.add_argument("sources", metavar="SOURCE", nargs="+")
+    import_parser.add_argument("--dry-run", action="store_true", help=_("only say what is new"))
+    import_parser.add_argument("--new-account", action="store_true", help=_("the statement is of an account to add"))
+    import_parser.add_argument("--column", metavar="N", help=_("the column of the amounts, where it is not clear"))
+    import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
+    import_parser.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
+    duplicates_help = _("lines with the day and amount of known ones, but other names")
+    import_parser.add_argument("--twins", choices=("other", "same"), help=duplicates_help)
+    for name, choices in (("fees", ("apart", "within")), ("bare", ("balance", "movement")), ("end", ("cut", "whole"))):
+        import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
+    state_help = _("whether the lines that have this state count: yes or no")
+    import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
+    list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    for parser in (import_parser, list_parser):
+        parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
+    add_command(bank, "check", check_statements, _("whether a statement or a line is missing"), has_json=True)
+    add_matching_commands(bank)
+
+
+def import_statements(context: CommandContext, arguments: Any) -> None:
+    """Import bank statement files, each as one undoable action.
+
+    A file that fails does not stop the others, but the exit code is then 1.
+    """
+    from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
+
+    bank, account_id = _get_service(context.app), _find_account_id(context.app, arguments.account)
+    answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
+    answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
+    results, has_failed = [], False
+    for source in arguments.sources:
+        try:
+            results.append(
+                bank.import_file(
+                    Path(source),
+                    answers=answers,
+                    account_id=account_id,
+                    adds_account=arguments.new_account,
+                    dry_run=arguments.dry_run,
+                    progress=ConsoleProgress(),
+                )
+            )
+        except UnansweredImportQuestionError as unanswered:
+            has_failed = True
+            echo_error(f"{Path(source).name} : {unanswered}")
+            for line in unanswered.question.sample.splitlines():
+                echo_error(f"  {line}")
+            for answer, meaning in unanswered.question.choices:
+                echo_error(f"  --{unanswered.question.about} {answer}   {meaning}")
+        except SecretariatError as error:
+            has_failed = True
+            name, message = Path(source).name, str(error)
+            echo_error(message if name in message else f"{name} : {message}")
+            if isinstance(error, AmbiguousAccountError):
+                echo_error(_("  To add it: --new-account; to choose one: --account NAME."))
+        else:
+            if not arguments.json:
+                _echo_import_result(results[-1])
+    if arguments.json:
+        echo_json(results)
+    if has_failed:
+        raise CommandFailedError
+
+
+def _echo_import_result(result: BankImportResult) -> None:
+    echo(f"{result.file_name} : {format_bank_import_result(result)}")
+    if result.is_doubled:
+        echo(_("The file holds the same statement twice: it was read once."))
+    for statement in result.statements:
+        _echo_statement(statement)
+    for finding in result.findings:
+        echo_error(f"{finding.account.name} : {format_statement_issue(finding)}")
+
+
+def _echo_statement(statement: StatementImportResult) -> None:
+    total_text = format_bank_amount(statement.total, statement.currency)
+    if statement.first_on and statement.last_on:
+        first, last = format_short_date(statement.first_on), format_short_date(statement.last_on)
+        echo(f"  {statement.account}, {first} – {last} : {total_text}")
+    for message in format_skipped_line_notices([statement]):
+        echo(f"  {message}")
+    for line, cell in statement.unread:
+        echo_error(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
+
+
+def list_bank_lines(context: CommandContext, arguments: Any) -> None:
+    """Print the bank statement lines, optionally of one account or year."""
+    rows = _get_service(context.app).lines(_find_account_id(context.app, arguments.account), arguments.year)
+    if arguments.json:
+        echo_json_rows(rows, "id account booked_on amount currency text payer iban email reference")
+        return
+    echo_table(
+        (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
+        [
+            (
+                format_short_date(row.booked_on),
+                row.account,
+                row.text,
+                row.payer,
+                format_bank_amount(row.amount, row.currency),
+            )
+            for row in rows
+        ],
+    )
+
+
+def check_statements(context: CommandContext, arguments: Any) -> None:
+    """Print the bank accounts and the gaps in their statements; exit with code 1 if there is a gap."""
+    bank = _get_service(context.app)
+    accounts, missing = bank.accounts(), bank.statement_issues()
+    if arguments.json:
+        echo_json(
+            {
+                "accounts": accounts,
+                "missing": [
+                    {
+                        "account": gap.account.name,
+                        "kind": gap.finding.kind,
+                        "first_on": gap.finding.first_on,
+                        "last_on": gap.finding.last_on,
+                        "amount": gap.finding.amount,
+                    }
+                    for gap in missing
+                ],
+            }
+        )
+    else:
+        echo_table(
+            (_("Account"), _("Lines"), _("Until"), pgettext("account", "Balance")),
+            [
+                (
+                    row.name,
+                    row.line_count,
+                    format_short_date(row.last_on) if row.last_on else "",
+                    format_bank_amount(row.balance, row.currency) if row.balance is not None else "",
+                )
+                for row in accounts
+            ],
+        )
+        for gap in missing:
+            echo_error(f"{gap.account.name} : {format_statement_issue(gap)}")
+        if accounts and not missing:
+            echo(_("Nothing is missing."))
+    if missing:
+        raise CommandFailedError
+
+
+def _find_account_id(app: Application, name_or_number: str | None) -> int | None:
+    """Return the id of the bank account with this name or number, or None if none is given.
+
+    Raises a not-found error for an unknown account.
+    """
+    if not name_or_number:
+        return None
+    for row in _get_service(app).accounts():
+        if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
+            return row.id
+    raise NotFoundError(N_("There is no account “{name}”: look at “bank check”."), name=name_or_number)
+
+
+def _get_service(app: Application) -> BankService:
+    from secretariat.features.bank.service import BankService  # --help must not load the database
+
+    return app.service(BankService)

@@ -1,1 +1,0 @@
-"""Define the bank commands of the command line."""

@@ -1,0 +1,380 @@
+"""Define the commands on scales, headcounts, dues and payments; each validates and normalises its fields."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
+from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.members.commands import SetHeadcount
+
+INVALID_PERCENT_MESSAGE = N_("Type a whole percentage from 1 to 100, for example 50.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveScale:
+    """Add a scale, or update the scale ``id``; ``lines`` are in the order of the form.
+
+    Raises ``ValidationError`` with keys such as ``lines.2`` (third line) or ``reductions.0`` (first rule).
+    """
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    effective_on: date
+    prorata: Prorata = Prorata.NONE
+    lines: tuple[ScaleLineRow, ...] = ()
+    reductions: tuple[Reduction, ...] = ()
+    resolution_id: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name", N_("Give the scale a name, for example “Scale 2027”."))
+        check.parse_choice("prorata", Prorata)
+        if not self.lines:
+            check.add_error("lines", N_("Add at least one amount to the scale."))
+        for index, error in find_bracket_errors(self.lines).items():
+            check.add_error(f"lines.{index}", error.message, **error.values)
+        for index, line in enumerate(self.lines):
+            if line.amount < 0:
+                check.add_error(f"lines.{index}", N_("An amount of dues cannot be negative: type 0 for no dues."))
+        seen = set()
+        for index, rule in enumerate(self.reductions):
+            if not 0 < rule.percent <= 100:
+                check.add_error(f"reductions.{index}", INVALID_PERCENT_MESSAGE)
+            elif rule.parameter not in REDUCTION_PARAMETERS[rule.kind]:
+                check.add_error(f"reductions.{index}", N_("Choose one of the listed values."))
+            elif (rule.kind, rule.parameter) in seen:
+                check.add_error(f"reductions.{index}", N_("This rule is there already: remove one of the two."))
+            seen.add((rule.kind, rule.parameter))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SimulateScale:
+    """Hold an unsaved scale, with valid brackets, for a forecast; ``id`` is the scale that it would replace."""
+
+    id: int | None = None
+    effective_on: date
+    lines: tuple[ScaleLineRow, ...]
+    reductions: tuple[Reduction, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LinkScaleResolution:
+    """Link a scale to the resolution that adopts it, or unlink it with None."""
+
+    id: int
+    resolution_id: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordHeadcounts:
+    """Record the numbers of employees declared by members, by party id. Raises ``ValidationError``."""
+
+    counts: Mapping[int, int]
+
+    def __post_init__(self) -> None:
+        for party_id, count in self.counts.items():
+            # built only to validate the count
+            SetHeadcount(party_id=party_id, count=count, counted_on=date.min)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AdjustDuesToHeadcounts:
+    """Move dues to the bracket of the declared headcount; ``changes`` are the previewed differences by due id."""
+
+    changes: Mapping[int, Decimal]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeleteScale:
+    """Remove a scale that no campaign has used."""
+
+    id: int
+    version: int
+
+
+REASON_REQUIRED = N_("Say why in a few words: the reason is kept in the history.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallDues:
+    """Call the dues of one membership year from all active members. Raises ``ValidationError``."""
+
+    year: int
+    label: str = ""
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int
+    prorata: Prorata = Prorata.NONE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("label")
+        check.parse_choice("prorata", Prorata)
+        if self.ends_on <= self.starts_on:
+            check.add_error("ends_on", N_("The year ends before it starts: correct one of the two days."))
+        if self.due_on < self.called_on:
+            check.add_error("due_on", N_("The due date comes before the call: choose a later day."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallMissingDues:
+    """Add to a campaign the members not called yet, such as new members or those whose headcount was missing."""
+
+    campaign_id: int
+    called_on: date
+    due_on: date
+
+    def __post_init__(self) -> None:
+        _check_due_date(self.called_on, self.due_on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordPayment:
+    """Record money received from a member, or from a ``payer`` who is not in the database.
+
+    ``allocation`` gives amounts by due id, possibly of other members; by default the payer's oldest dues are paid
+    first. An excess is rejected unless ``keep_credit`` keeps it for the member's next dues.
+    Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
+    covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
+    rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a
+    deposit slip. Raises ``ValidationError``.
+    """
+
+    party_id: int | None = None
+    payer: str = ""
+    operation: str | None = None
+    deposit_from: date | None = None
+    paid_on: date
+    amount: Decimal
+    method: PaymentMethod = PaymentMethod.TRANSFER
+    cheque_number: str = ""
+    bank: str = ""
+    reference: str = ""
+    note: str = ""
+    allocation: Mapping[int, Decimal] | None = None
+    keep_credit: bool = False
+    owed: Decimal | None = None
+    is_another: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse("cheque_number", _normalize_cheque_number)
+        check.parse_choice("method", PaymentMethod)
+        if self.amount <= 0:
+            check.add_error("amount", N_("Type the amount received."))
+        if self.party_id is None and not self.payer:
+            check.add_error("party_id", N_("Choose who pays."))
+        if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
+            check.add_error("deposit_from", N_("Only a cheque is kept until another day."))
+        check.finish()
+
+
+def _normalize_cheque_number(text: str) -> str:
+    """Strip the prefix and spaces of a cheque number (« n° 12 345 » gives 12345), so that duplicates are detected."""
+    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", text, re.IGNORECASE)
+    return "".join(match[1].split()) if match else text
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectPayment:
+    """Overwrite a mistyped payment with the values of ``payment``."""
+
+    id: int
+    version: int
+    payment: RecordPayment
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AllocatePaymentCredit:
+    """Allocate the credit of a payment to dues of any member; ``allocation`` gives amounts by due id."""
+
+    id: int
+    version: int
+    allocation: Mapping[int, Decimal]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssignPayment:
+    """Assign a payment to a member."""
+
+    id: int
+    version: int
+    party_id: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordChequeDeposit:
+    """Record that a cheque was deposited without a deposit slip from this program."""
+
+    id: int
+    version: int
+    banked_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CancelPayment:
+    """Cancel a payment with a reason; it keeps its number but no longer pays any due.
+
+    ``ended_on`` is the bank date on which the money went back (default: today) and ``ending`` how it did. Without
+    either, the payment was an entry mistake and counts on no date outside locked periods.
+    """
+
+    id: int
+    version: int
+    reason: str
+    ended_on: date | None = None
+    ending: PaymentReversal | None = None
+
+    def __post_init__(self) -> None:
+        _check_reason(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefundCredit:
+    """Record a refund of credit from the payment ``id``. Raises ``ValidationError``."""
+
+    id: int
+    version: int
+    amount: Decimal
+    refunded_on: date
+    method: PaymentMethod = PaymentMethod.TRANSFER
+
+    def __post_init__(self) -> None:
+        if self.amount <= 0:
+            raise ValidationError({"amount": UserError(N_("Type the amount that was paid back, for example 280."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CancelDue:
+    """Cancel a due for which nothing was received, with its reason."""
+
+    id: int
+    version: int
+    reason: str
+
+    def __post_init__(self) -> None:
+        _check_reason(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AdjustDue:
+    """Change the amount of a due, with a reason; ``keep_credit`` keeps any overpayment as credit."""
+
+    id: int
+    version: int
+    amount: Decimal
+    reason: str
+    keep_credit: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
+        check.require("reason", REASON_REQUIRED)
+        if self.amount < 0:
+            check.add_error("amount", N_("An amount of dues cannot be negative: type 0 for no dues."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddDueLines:
+    """Add fees or reductions to a due, with a reason.
+
+    ``amounts`` has one positive amount per kind of line, reductions included. ``vat_rate`` adds tax on the resulting
+    total.
+    """
+
+    id: int
+    version: int
+    amounts: Mapping[DueLineKind, Decimal] = field(default_factory=dict)
+    vat_rate: Decimal | None = None
+    reason: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
+        if not self.amounts and self.vat_rate is None:
+            check.add_error("amounts", N_("Say what is added or taken off."))
+        if any(amount <= 0 for amount in self.amounts.values()) or (self.vat_rate is not None and self.vat_rate <= 0):
+            check.add_error("amounts", N_("Type an amount above zero: a reduction is taken off by itself."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgreeInstalments:
+    """Split the balance of a due into instalments; empty ``parts`` removes the instalment plan."""
+
+    id: int
+    version: int
+    parts: tuple[ScheduledInstalment, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetDueFollowUp:
+    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders (COT-8)."""
+
+    id: int
+    version: int
+    is_disputed: bool = False
+    promised_on: date | None = None
+    debited_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordDebtorNote:
+    """Record a note of a conversation with a debtor; ``promised_on`` applies to all overdue dues."""
+
+    party_id: int
+    text: str
+    promised_on: date | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("text")
+        check.require("text")
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CloseCampaign:
+    """Close a campaign to further calls; unpaid dues remain owed and can still be paid."""
+
+    id: int
+    version: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MarkCallsSent:
+    """Record the date on which the calls were sent; the campaign can then no longer be undone."""
+
+    id: int
+    version: int
+    sent_on: date
+
+
+def _check_reason(request: CancelPayment | CancelDue) -> None:
+    check = FieldValidator(request)
+    check.collapse_spaces("reason")
+    check.require("reason", REASON_REQUIRED)
+    check.finish()
+
+
+def _check_due_date(called_on: date, due_on: date) -> None:
+    if due_on < called_on:
+        raise ValidationError({"due_on": UserError(N_("The due date comes before the call: choose a later day."))})

@@ -1,0 +1,282 @@
+"""Render the letters about dues: calls, reminders, formal notices, receipts and certificates."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_long_date, format_money
+from secretariat.features.dues.documents import (
+    build_dues_table,
+    build_headcount_coupon,
+    build_payment_instructions,
+    build_payments_table,
+    join_due_references,
+)
+from secretariat.features.dues.rows import DueRow, Payer
+from secretariat.features.dues.rows.debts import Debtor
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
+from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
+from secretariat.features.dues.text import (
+    format_due_period,
+    format_dues_phrase,
+    format_dues_title,
+    format_earlier_dues,
+    format_payment_dates,
+    format_payments_total,
+    format_reminders_phrase,
+)
+from secretariat.features.dues.text.letter_template_types import COUPON, DUES_TABLE, PAYMENT_INSTRUCTIONS, PAYMENTS
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.pdf.letter_content import LetterPart
+
+
+@dataclass(frozen=True, kw_only=True)
+class DebtLetters(LetterCorrespondence):
+    """Base class of letters about money owed; ``debtors`` are the possible recipients by party id."""
+
+    debtors: Mapping[int, Debtor]
+
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        """Return a message giving the total that the addressees owe, and its neutral tone."""
+        owed = sum((self.debtors[addressee.party_id].owed for addressee in addressees), ZERO)
+        return _("{amount} to ask for", amount=self._format_money(owed)), "neutral"
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the debtor's dues table or payment instructions; return None for other placeholders."""
+        debtor = self.debtors[addressee.party_id]
+        if placeholder == DUES_TABLE:
+            return build_dues_table(debtor.dues, self.stationery.association.currency)
+        if placeholder == PAYMENT_INSTRUCTIONS:
+            return build_payment_instructions(
+                self.stationery.association, debtor.owed, join_due_references(debtor.dues)
+            )
+        return None
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the debtor's dues and the total owed."""
+        debtor = self.debtors[addressee.party_id]
+        return {**self._build_dues_values(debtor, debtor.dues), "owed": self._format_money(debtor.owed)}
+
+    def _build_dues_values(self, debtor: Debtor, dues: Collection[DueRow]) -> dict[str, Any]:
+        """Build the merge values that describe some of a debtor's dues."""
+        received = sum((due.paid for due in dues), ZERO)
+        return {
+            "dues": format_dues_phrase(dues, debtor.reader),
+            "dues_title": format_dues_title(dues),
+            "received": self._format_money(received) if received else "",
+            "due_on": format_date(min(due.due_on for due in dues)),
+        }
+
+    def _format_money(self, amount: Decimal) -> str:
+        return format_money(amount, self.stationery.association.currency)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DuesCallLetters(DebtLetters):
+    """Render the call for one year's dues, including unpaid dues of earlier years."""
+
+    year: int
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the headcount coupon for a due with a bracket, or else the inherited block."""
+        due = self._get_due(addressee)
+        if placeholder == COUPON and due.bracket:
+            return build_headcount_coupon(self.stationery.association, self.debtors[addressee.party_id], due)
+        return super().build_placeholder_part(placeholder, addressee)
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
+        debtor, due = self.debtors[addressee.party_id], self._get_due(addressee)
+        count = due.headcount if due.bracket else 0
+        return {
+            **super().build_extra_values(addressee),
+            **self._build_dues_values(debtor, [due]),
+            "year": due.label,
+            "called": self._format_money(due.called),
+            "period": format_due_period(due),
+            "headcount": ngettext("{count} employee", "{count} employees", count) if count else "",
+            "reduction": due.reduction,
+            "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),
+        }
+
+    def _get_due(self, addressee: Addressee) -> DueRow:
+        return next(due for due in self.debtors[addressee.party_id].dues if due.year == self.year)
+
+
+@dataclass(frozen=True, kw_only=True)
+class HeadcountRequestLetters(DuesCallLetters):
+    """Render the letters that ask members again for their headcount, without asking for payment."""
+
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        return LetterCorrespondence.format_status(self, addressees)
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the date on which employees are counted to the template values."""
+        due = self._get_due(addressee)
+        return {
+            **super().build_extra_values(addressee),
+            "counted_on": format_date(get_headcount_date(due.starts_on, due.called_on)),
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class CorrectionLetters(DuesCallLetters):
+    """Render the letters announcing a call corrected for a new headcount; ``credits`` are overpayments by party id."""
+
+    credits: Mapping[int, Decimal]
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Name the letter's variant after the corrected due's state: late, to come, in credit or paid."""
+        due = self._get_due(addressee)
+        if due.balance:
+            return pgettext("dues", "Late") if due.overdue else pgettext("dues", "To come")
+        return _(HeadcountOutcome.CREDIT.label) if addressee.party_id in self.credits else pgettext("dues", "Paid")
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the inherited block, omitting the payment instructions if the due is settled."""
+        return (
+            None
+            if placeholder == PAYMENT_INSTRUCTIONS and not self._get_due(addressee).balance
+            else super().build_placeholder_part(placeholder, addressee)
+        )
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the amount before correction, the balance, credit and lateness to the template values."""
+        due, credit = self._get_due(addressee), self.credits.get(addressee.party_id)
+        last = due.corrections[-1]
+        change = sum(line.amount for line in due.corrections if line.reason == last.reason)  # tax included
+        return {
+            **super().build_extra_values(addressee),
+            "called_before": self._format_money(due.called - change),
+            "owed": self._format_money(due.balance) if due.balance else "",
+            "credit": self._format_money(credit) if credit else "",
+            "is_late": bool(due.overdue),
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReminderLetters(DebtLetters):
+    """Render the reminder of the right level for each debtor.
+
+    ``assembly`` is the date of the next general meeting at which only paid-up members vote.
+    """
+
+    assembly: date | None = None
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return _(self._get_level(addressee).label)
+
+    def format_subtitle(self, addressee: Addressee) -> str:
+        return self.format_variant_name(addressee)
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add reminder history, bounced payment, reply deadline and assembly date to the template values."""
+        return {
+            **super().build_extra_values(addressee),
+            "bounced": self._format_bounced_payment(addressee),
+            "earlier_reminders": format_reminders_phrase(self._get_reminder_dates(addressee)),
+            "is_last_reminder": len(self._get_reminder_dates(addressee)) + 1
+            == self.debtors[addressee.party_id].cycle.count,
+            "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
+            "assembly": format_long_date(self.assembly) if self.assembly else "",
+        }
+
+    def _format_bounced_payment(self, addressee: Addressee) -> str:
+        """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""
+        if (bounce := self.debtors[addressee.party_id].bounce) is None:
+            return ""
+        amount = self._format_money(bounce.amount)
+        if bounce.cheque_number:
+            return _("the cheque no. {number} of {amount}", number=bounce.cheque_number, amount=amount)
+        return _("the payment of {amount}", amount=amount)
+
+    def _get_reminder_dates(self, addressee: Addressee) -> tuple[date, ...]:
+        debtor = self.debtors[addressee.party_id]
+        return list_reminder_dates(debtor.reminder_history, debtor.since)
+
+    def _get_level(self, addressee: Addressee) -> ReminderLevel:
+        return self.debtors[addressee.party_id].cycle.get_next_level(len(self._get_reminder_dates(addressee)))
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormalNoticeLetters(ReminderLetters):
+    """Render the formal notice that may precede a striking off; sent by registered letter, never by e-mail."""
+
+    days_to_pay: int
+    article: str
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return ""
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the days allowed to pay and the statute article on striking off to the template values."""
+        return {
+            **super().build_extra_values(addressee),
+            "days_to_pay": ngettext("{count} day", "{count} days", self.days_to_pay),
+            "striking_article": self.article,
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReceiptLetters(LetterCorrespondence):
+    """Render one receipt per member, numbered after the payments so that a reprint has the same numbers."""
+
+    payers: Mapping[int, Payer]
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the table of the addressee's payments; return None for other placeholders."""
+        if placeholder == PAYMENTS:
+            return build_payments_table(self.payers[addressee.party_id].payments, self._currency)
+        return None
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the total paid, the dues, the credit and the balance owed."""
+        payer = self.payers[addressee.party_id]
+        return {
+            "payments": format_payments_total(payer.payments, self._currency),
+            "dues": format_dues_phrase(payer.dues, payer.reader),
+            "credit": self._format_money(sum((payment.credit for payment in payer.payments), ZERO)),
+            "owed": self._format_money(sum((due.balance for due in payer.dues), ZERO)),
+        }
+
+    @property
+    def _currency(self) -> str:
+        return self.stationery.association.currency
+
+    def _format_money(self, amount: Decimal) -> str:
+        """Format an amount; empty for zero."""
+        return format_money(amount, self._currency) if amount else ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DuesCertificateLetters(ReceiptLetters):
+    """Render certificates stating to third parties that a member has paid one year's dues."""
+
+    year: int
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the due's year, period, amount and payment dates."""
+        due = self._get_due(addressee)
+        return {
+            "year": due.label,
+            "period": format_due_period(due),
+            "called": self._format_money(due.called),
+            "paid": format_payment_dates(
+                [
+                    payment
+                    for payment in self.payers[addressee.party_id].payments
+                    if due.reference in payment.allocated_to
+                ]
+            ),
+        }
+
+    def _get_due(self, addressee: Addressee) -> DueRow:
+        return next(due for due in self.payers[addressee.party_id].dues if due.year == self.year)

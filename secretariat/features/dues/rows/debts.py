@@ -1,0 +1,185 @@
+"""Define the rows of debtors, for their reminders and for the list of debts to collect."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+
+from secretariat.features.dues.rows import DueRow, DuesTotal
+from secretariat.features.dues.rules import ZERO, PaymentMethod
+from secretariat.features.dues.rules.reminder_schedule import (
+    REMINDER_GRACE_PERIOD,
+    PastReminder,
+    ReminderHold,
+    ReminderLevel,
+    ReminderSchedule,
+    find_reminder_hold,
+    list_reminder_dates,
+)
+from secretariat.features.members.rows import MemberAddressee
+
+
+@dataclass(frozen=True, slots=True)
+class BouncedPayment:
+    """Hold a payment for a due that came back unpaid on the date ``on``."""
+
+    due_id: int
+    on: date
+    amount: Decimal
+    method: PaymentMethod
+    cheque_number: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Debtor:
+    """Hold a recipient of dues letters, with the unpaid dues (oldest first) and earlier reminders.
+
+    ``left_on`` is the end date of the membership, if any. ``at_bank_on`` is the date of an unmatched bank line that
+    probably pays these dues.
+    """
+
+    reader: MemberAddressee
+    dues: tuple[DueRow, ...]
+    cycle: ReminderSchedule
+    left_on: date | None = None
+    reminder_history: tuple[PastReminder, ...] = ()
+    at_bank_on: date | None = None
+    bounces: tuple[BouncedPayment, ...] = ()
+
+    @property
+    def bounce(self) -> BouncedPayment | None:
+        """Return the latest bounced payment for the debtor's dues, or None."""
+        relevant = (bounce for bounce in self.bounces if any(due.id == bounce.due_id for due in self.dues))
+        return max(relevant, key=lambda bounce: bounce.on, default=None)
+
+    @property
+    def debited_on(self) -> date | None:
+        """Return the date of the latest planned direct debit; None if there is none or it bounced."""
+        day = max((due.debited_on for due in self.dues if due.debited_on), default=None)
+        return None if day and self.bounce and self.bounce.on >= day else day
+
+    @property
+    def owed(self) -> Decimal:
+        return sum((due.balance for due in self.dues), ZERO)
+
+    @property
+    def since(self) -> date:
+        """Return the earliest due date of the debtor's dues, taking instalments into account."""
+        return min(due.due_on for due in self.dues)
+
+    def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:
+        """Return the reason not to send a reminder or formal notice on a date, or None to send it.
+
+        The debtor's dues are assumed to be overdue.
+        """
+        return find_reminder_hold(
+            self.since,
+            self.reminder_history,
+            on,
+            self.cycle,
+            is_notice=is_notice,
+            at_bank_on=self.at_bank_on,
+            is_disputed=any(due.is_disputed for due in self.dues),
+            promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
+            debited_on=self.debited_on,
+            kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None),
+            left_on=self.left_on,
+        )
+
+    def compute_next_letter_date(self, *, is_notice: bool) -> date | None:
+        """Return the first date on which the reminder or formal notice can be sent.
+
+        Returns None if something other than a waiting period blocks the letter.
+        """
+        promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
+        awaited = [self.debited_on + REMINDER_GRACE_PERIOD] if self.debited_on else []
+        steps = (sent_on + self.cycle.every for sent_on in list_reminder_dates(self.reminder_history, self.since))
+        day = max([self.since + self.cycle.after, *promised, *awaited, *steps])
+        return None if self.find_hold(day, is_notice=is_notice) else day
+
+
+class CollectionStatus(enum.StrEnum):
+    """Whether a debtor is to be reminded today, on hold, or not yet overdue."""
+
+    TO_REMIND = "remind"
+    LEFT_OUT = "left_out"
+    TO_COME = "to_come"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DebtRow:
+    """Hold a debtor and its ``dues``, oldest first; ``id`` is the party id.
+
+    ``level`` is the level of the next letter, and ``held`` the reason not to send it today. ``reminded`` lists the
+    dates of earlier reminders. ``person`` and ``email`` identify the recipient. ``next_on`` is the date of the next
+    letter, if only a waiting period blocks it.
+    """
+
+    id: int
+    number: str
+    name: str
+    sort_key: str
+    search_key: str
+    person: str
+    email: str
+    dues: tuple[DueRow, ...]
+    owed: Decimal
+    late: Decimal
+    since: date
+    level: ReminderLevel
+    held: ReminderHold | None
+    reminded: tuple[date, ...]
+    next_on: date | None = None
+    phone: str = ""  # of the member
+    bounced_on: date | None = None  # date of the latest bounced payment for these dues
+    credit: Decimal = ZERO  # paid but not allocated to a due
+
+    @property
+    def collection_status(self) -> CollectionStatus:
+        """Return whether the debt is not late yet, held back from reminders, or to be reminded."""
+        return (
+            CollectionStatus.TO_COME
+            if not self.late
+            else CollectionStatus.LEFT_OUT
+            if self.held
+            else CollectionStatus.TO_REMIND
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DebtsDetail:
+    """Hold all debtors as of a date, oldest debt first; ``label`` names the latest campaign, if any.
+
+    If there is no debtor, ``settled_count`` is the number of dues in that campaign.
+    """
+
+    rows: tuple[DebtRow, ...]
+    label: str
+    currency: str
+    on: date
+    settled_count: int = 0
+
+    def list_debtors_to_remind(self, *, is_notice: bool) -> tuple[DebtRow, ...]:
+        """Return the debtors who should get a reminder today, or a formal notice if ``is_notice``."""
+        to_remind = (row for row in self.rows if row.collection_status is CollectionStatus.TO_REMIND)
+        return tuple(row for row in to_remind if (row.level is ReminderLevel.NOTICE) == is_notice)
+
+    @property
+    def next_on(self) -> date | None:
+        """Return the earliest date on which a debtor now on hold can be sent a letter, or None."""
+        return min(filter(None, (row.next_on for row in self.rows)), default=None)
+
+    def compute_total(self, status: CollectionStatus) -> DuesTotal:
+        """Return the amount owed and the number of debtors for a collection status.
+
+        The three amounts add up to the whole debt; each member is counted once, under its most urgent status.
+        """
+        matching = [row for row in self.rows if row.collection_status is status]
+        amounts = (
+            (row.owed - row.late for row in self.rows)
+            if status is CollectionStatus.TO_COME
+            else (row.late for row in matching)
+        )
+        return DuesTotal(amount=sum(amounts, ZERO), count=len(matching))

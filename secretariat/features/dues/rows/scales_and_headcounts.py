@@ -1,0 +1,181 @@
+"""Define the rows of dues scales and of the headcounts that members declare."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.money import get_currency
+from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
+from secretariat.features.dues.rows import CampaignRow, DuesTotal, ScaleRow
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
+from secretariat.features.dues.rules.income_forecast import Forecast
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CategoryChoice:
+    """Hold a member category with its number of active members."""
+
+    id: int
+    name: str
+    is_honorary: bool
+    member_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ScaleDetail:
+    """Hold the data of the dues scale screen."""
+
+    scales: tuple[ScaleRow, ...]
+    categories: tuple[CategoryChoice, ...]
+    currency: str
+    year_kind: MembershipYearKind
+    year_start_month: int
+
+    def get_membership_year(self, on: date) -> MembershipPeriod:
+        """Return the membership year that contains a date."""
+        return compute_membership_period(self.year_kind, self.year_start_month, on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesYearResult:
+    """Hold the number of dues of a year and the amounts called and received."""
+
+    label: str
+    count: int
+    called: Decimal
+    received: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ForecastDetail:
+    """Hold the forecast of a scale with the results of actual campaigns.
+
+    ``served`` are the years called with this scale, as of today; ``past`` the last two finished years, as of their last
+    day. ``silent_count`` members did not renew their headcount for the latest campaign. ``called_before`` is the amount
+    actually called in the comparison year, if any.
+    """
+
+    forecast: Forecast
+    served: tuple[DuesYearResult, ...]
+    past: tuple[DuesYearResult, ...]
+    silent_count: int
+    called_before: Decimal | None = None
+    currency: str
+
+    @property
+    def collection_rates(self) -> tuple[Decimal, ...]:
+        """Return the fraction of called dues that was collected in each past year."""
+        return tuple(year.received / year.called for year in self.past)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyResolution:
+    """Hold a general assembly's resolution and the assembly's date."""
+
+    id: int
+    number: int
+    title: str
+    is_decided: bool
+    is_adopted: bool
+    held_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyVotes:
+    """Hold the resolutions that may adopt a scale, newest meeting first, and the next assembly's date."""
+
+    resolutions: tuple[AssemblyResolution, ...] = ()
+    next_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DueHeadcountRow:
+    """Hold a member whose due depends on its headcount or, without ``basis``, an unmatched imported line.
+
+    ``known`` and ``former_bracket`` are the headcount and bracket used in the call. ``price`` is the amount of the due
+    after applying ``change``, which includes ``tax``.
+    """
+
+    id: int  # party id
+    due_id: int = 0
+    number: str = ""
+    name: str
+    sort_key: str = ""
+    search_key: str
+    category_id: int = 0
+    known: int | None = None
+    declared: int | None = None
+    former_bracket: str = ""
+    bracket: str = ""
+    full_amount: Decimal = ZERO
+    price: Decimal | None = None
+    change: Decimal = ZERO
+    tax: Decimal = ZERO
+    outcome: HeadcountOutcome
+    basis: DueBasis | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeadcountDetail:
+    """Hold the data of the « Effectifs » screen; ``campaign`` is None if there is none.
+
+    Headcounts dated ``counted_on`` or later count as answers. Calls can be corrected while ``is_open``: the year is
+    neither closed nor over. ``called`` is the campaign total and ``lines`` its scale lines by category id.
+    """
+
+    campaign: CampaignRow | None
+    counted_on: date
+    is_open: bool
+    lines: Mapping[int, tuple[ScaleLineRow, ...]]
+    currency: str
+    called: Decimal = ZERO
+    rows: tuple[DueHeadcountRow, ...] = ()
+
+    @property
+    def to_correct(self) -> tuple[DueHeadcountRow, ...]:
+        """Return the rows whose dues can be corrected in bulk for a new headcount."""
+        return tuple(row for row in self.rows if row.outcome in BULK_CORRECTABLE)
+
+    def apply_headcount(self, row: DueHeadcountRow, declared: int) -> DueHeadcountRow:
+        """Return a copy of the row with bracket, price and outcome recomputed for a declared headcount."""
+        basis = row.basis
+        assert basis is not None
+        line = find_scale_line(self.lines[row.category_id], declared, "")
+        change, tax = basis.compute_change(line.amount, get_currency(self.currency))
+        if line.amount == basis.full_amount:
+            outcome = HeadcountOutcome.SAME
+        else:
+            outcome = basis.classify_change(change + tax) if self.is_open else HeadcountOutcome.NEXT_CALL
+        return replace(
+            row,
+            declared=declared,
+            bracket=line.bracket,
+            full_amount=line.amount,
+            outcome=outcome,
+            price=basis.called + change + tax,
+            change=change + tax,
+            tax=tax,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeadcountTally:
+    """Count the dues that depend on a headcount, those without an answer, and those to correct."""
+
+    asked_count: int = 0
+    silent_count: int = 0
+    to_correct: DuesTotal = field(default_factory=DuesTotal)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeadcountAnswers:
+    """Hold imported headcounts by party id, and the lines that need manual review."""
+
+    counts: Mapping[int, int]
+    unknown: tuple[DueHeadcountRow, ...]
+    warnings: tuple[str, ...] = ()

@@ -1,0 +1,94 @@
+"""Work out the payments to expect: instalments, the likely amount of a payment, and the total of a batch."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import ROUND_DOWN, Decimal
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.money import Currency
+from secretariat.features.dues.rules import ZERO, Charge
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ScheduledInstalment:
+    """Hold an amount to be paid by a date."""
+
+    due_on: date
+    amount: Decimal
+
+
+def build_monthly_instalments(
+    balance: Decimal, count: int, first: date, currency: Currency
+) -> tuple[ScheduledInstalment, ...]:
+    """Split a balance into equal monthly instalments; the first one takes the rounding remainder."""
+    share = (balance / count).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
+    amounts = (balance - share * (count - 1), *[share] * (count - 1))
+    return tuple(
+        ScheduledInstalment(due_on=add_months(first, index), amount=amount)
+        for index, amount in enumerate(amounts)
+        if amount
+    )
+
+
+def find_next_due_date(parts: Sequence[ScheduledInstalment], balance: Decimal, due_on: date) -> date:
+    """Return the date of the first unpaid instalment given the balance; ``due_on`` without instalments."""
+    later = sum((part.amount for part in parts), ZERO)
+    for part in parts:
+        later -= part.amount
+        if balance > later:
+            return part.due_on
+    return parts[-1].due_on if parts else due_on
+
+
+def compute_overdue_amount(parts: Sequence[ScheduledInstalment], balance: Decimal, due_on: date, on: date) -> Decimal:
+    """Return the part of the balance that should have been paid before the date ``on``."""
+    if find_next_due_date(parts, balance, due_on) >= on:
+        return ZERO
+    return balance - sum((part.amount for part in parts if part.due_on >= on), ZERO)
+
+
+class ControlTotalStatus(enum.Enum):
+    """Result of comparing the entered payments with the control total."""
+
+    UNDER_WAY = enum.auto()
+    RIGHT_NEXT = enum.auto()  # with the payment that is being typed
+    RIGHT = enum.auto()
+    TWICE = enum.auto()  # over by exactly the amount of one line
+    SWAPPED = enum.auto()  # transposed digits always give a difference that is a multiple of nine
+    GAP = enum.auto()
+
+
+def compute_expected_amounts(
+    dues: Sequence[Charge], plans: Mapping[int, Sequence[ScheduledInstalment]], on: date
+) -> dict[int, Decimal]:
+    """Return a member's likely payment by due id: all that is payable by the date, else the next due."""
+    owed = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
+    first = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
+    cutoff = max(first, on) + timedelta(days=1)
+    return {
+        due.id: part for due, parts in owed if (part := compute_overdue_amount(parts, due.balance, due.due_on, cutoff))
+    }
+
+
+def compare_control_total(
+    total: Decimal, entered: Sequence[Decimal], pending: Decimal | None = None
+) -> ControlTotalStatus:
+    """Compare the entered amounts with the control total of a payment batch.
+
+    ``pending`` is the amount being typed. A shortfall is a discrepancy only if it is smaller than every entered amount
+    and nothing is pending.
+    """
+    remaining = total - sum(entered, ZERO)
+    if not remaining:
+        return ControlTotalStatus.RIGHT
+    if remaining == pending:
+        return ControlTotalStatus.RIGHT_NEXT
+    if remaining > 0 and (pending is not None or remaining >= min(entered, default=ZERO)):
+        return ControlTotalStatus.UNDER_WAY
+    if -remaining in entered:
+        return ControlTotalStatus.TWICE
+    return ControlTotalStatus.GAP if remaining * 100 % 9 else ControlTotalStatus.SWAPPED

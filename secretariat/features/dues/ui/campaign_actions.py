@@ -1,0 +1,417 @@
+"""Call a year's dues in a dialog, and run the other actions on a campaign."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from PySide6.QtCore import QObject, QSize, Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.progress import Progress
+from secretariat.core.routes import MemberRoute
+from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
+from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM
+from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
+from secretariat.features.dues.ui.scale_adoption_status import format_unvoted_scale_warning
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    fill_layout,
+    label,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_to_command import show_field_errors
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_DEBOUNCE_MS = 200
+_SIZE = QSize(860, 560)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RequestDuesHandlers:
+    """Hold the callbacks of a call dialog.
+
+    ``command`` reads the form and raises ``ValidationError``; the others run in a background thread.
+    """
+
+    command: Callable[[], Any]
+    preview: Callable[[Any], CampaignPreview]
+    execute: Callable[[Any, Progress], Any]
+
+
+class RequestDuesDialog(ModalDialog):
+    """Base dialog for calling a year's dues or those of missing members; emits ``called`` on success."""
+
+    called = Signal()
+    member_requested = Signal(int)
+
+    def __init__(self, parent: QWidget | None, context: UiContext, title: str, subtitle: str) -> None:
+        super().__init__(parent, title, subtitle, size=_SIZE)
+        self._context = context
+        self._preview: CampaignPreview | None = None
+        self._job: Any = None
+        self._last_request_id = 0
+        self.form = FormWidget()
+        self.strip = ResultStrip("bad")
+        self.strip.set_result("bad", "")
+        self.figure = label("", "fig")
+        self.sentence = label("", "", wrap=True)
+        self._by_category = column(spacing=4)
+        self._left_out = column()
+        self.jobs = JobProgressBar()
+        self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
+        self.cancel = self.add_button(_("Cancel"), on=self.reject)
+        self.call_button = self.add_button(
+            _("Call the dues"), "primary", icon="check", on=self.call_dues, is_default=True
+        )
+        self.call_button.setEnabled(False)
+
+    def add_date_fields(self, called_on: date, due_on: date) -> None:
+        """Add the fields for the call date and the due date; ``called_on`` is taken as today."""
+        self.form.add(
+            "called_on",
+            _("Day of the call"),
+            DateEdit(DateTense.EITHER, called_on, today=lambda: called_on),
+            6,
+            required=True,
+        )
+        due = DateEdit(DateTense.COMING, due_on, today=lambda: called_on)
+        self.form.add("due_on", _("Due date"), due, 6, required=True)
+
+    def build(self, handlers: RequestDuesHandlers, draft_name: str) -> None:
+        """Lay out the form and the preview, once the form has its fields."""
+        self.enable_draft(self._context.drafts, draft_name, self.form)
+        self._handlers = handlers
+        left = Panel("surface", margins=(0,), spacing=12)
+        left.setFixedWidth(320)
+        left.add(self.form, self.strip)
+        self.form.finish()
+        right = Panel("soft", margins=(16, 14, 16, 14), spacing=10)
+        self._by_category_panel = wrap_layout(self._by_category)
+        right.add(self.figure, self.sentence, self._by_category_panel)
+        self._problems_title = label("", "strong", wrap=True)
+        self._problems = wrap_layout(column(divider_line(), self._problems_title, self._left_out))
+        right.add(self._problems, None)
+        self._problems.hide()
+        fill_layout(self.body, (row(ScrollColumn(left), (ScrollColumn(right), 1), spacing=24), 1), self.jobs)
+        self.form.changed.connect(lambda _key: self._preview_timer.start())
+        self.form.submitted.connect(self.call_dues)
+        self.form.focus("called_on")
+        self.refresh_preview()
+
+    # Preview
+
+    def refresh_preview(self) -> None:
+        """Request a background preview of the dues for the current form values."""
+        command = self._read_command()
+        if command is None:
+            return
+        self._last_request_id += 1
+        request_id = self._last_request_id
+        preview = self._handlers.preview
+        act(
+            self._context,
+            lambda _progress: (request_id, preview(command)),
+            on_done=self._show_preview,
+            on_refused=self._show_error,
+            owner=self,
+        )
+
+    def _show_preview(self, answer: tuple[int, CampaignPreview]) -> None:
+        request_id, preview = answer
+        if request_id != self._last_request_id:
+            return
+        self._preview = preview
+        self.figure.setText(format_money(preview.total, preview.currency))
+        parts = [ngettext("{count} member to call", "{count} members to call", preview.count)]
+        if preview.reduced_count:
+            parts.append(
+                ngettext(
+                    "{count} of them with a reduced amount",
+                    "{count} of them with a reduced amount",
+                    preview.reduced_count,
+                )
+            )
+        if preview.reductions.count:
+            parts.append(
+                ngettext(
+                    "{count} reduction by rule ({amount})",
+                    "{count} reductions by rule ({amount})",
+                    preview.reductions.count,
+                    amount=format_money(-preview.reductions.amount, preview.currency),
+                )
+            )
+        if preview.exempt_count:
+            parts.append(
+                ngettext(
+                    "{count} exempt member is not called", "{count} exempt members are not called", preview.exempt_count
+                )
+            )
+        self.sentence.setText(" · ".join(parts))
+        clear_layout(self._by_category)
+        for name, figure in preview.by_category.items():
+            text = ngettext("{name}: {count} member", "{name}: {count} members", figure.count, name=name)
+            amount = label(format_money(figure.amount, preview.currency), "strong")
+            self._by_category.addWidget(wrap_layout(row((label(text), 1), amount, spacing=12)))
+        self._show_left_out(preview)
+        self.call_button.setEnabled(preview.count > 0)
+        verb = ngettext("Call {count} due", "Call {count} dues", preview.count)
+        self.call_button.setText(verb if preview.count else _("Nobody to call"))
+
+    def _show_left_out(self, preview: CampaignPreview) -> None:
+        clear_layout(self._left_out)
+        count = len(preview.left_out)
+        self._problems.setVisible(bool(count))
+        self._problems_title.setText(
+            ngettext(
+                "{count} member cannot be called yet; you can call it later.",
+                "{count} members cannot be called yet; you can call them later.",
+                count,
+            )
+        )
+        for member in preview.left_out[:100]:
+            open_ = button(member.name, "link", compact=True, on=self._make_member_opener(member.party_id))
+            reason = label(str(member.problem), "small", wrap=True)
+            self._left_out.addWidget(wrap_layout(column(row(open_, None, spacing=0), reason, spacing=0)))
+        if count > 100:
+            more = ngettext("and {count} more", "and {count} more", count - 100)
+            self._left_out.addWidget(label(more, "small"))
+
+    def _make_member_opener(self, party_id: int) -> Callable[[], None]:
+        def open_member() -> None:
+            self.reject()
+            self.member_requested.emit(party_id)
+
+        return open_member
+
+    # Calling the dues
+
+    def call_dues(self) -> None:
+        """Create the previewed dues in a cancellable background job."""
+        if self._job is not None or self._preview is None or not self._preview.count:
+            return
+        command = self._read_command()
+        if command is None:
+            return
+        self.call_button.setEnabled(False)
+        execute = self._handlers.execute
+        self._job = act(
+            self._context,
+            lambda progress: execute(command, progress),
+            on_done=self._on_done,
+            on_refused=self._show_error,
+            title=_("Calling the dues"),
+            owner=self,
+        )
+        self.jobs.follow(self._job)
+        self._job.ended.connect(self._on_job_ended)
+
+    def reject(self) -> None:
+        """Cancel the running job if there is one; otherwise close the dialog."""
+        if self._job is not None:
+            self._job.cancel()
+            return
+        super().reject()
+
+    def _on_done(self, _result: Any) -> None:
+        self._job = None
+        self.called.emit()
+        self.accept()
+
+    def _on_job_ended(self) -> None:
+        self._job = None
+        self.call_button.setEnabled(True)
+
+    def _show_error(self, error: UserError) -> None:
+        if not show_field_errors(self.form, error):
+            self.strip.set_result("bad", str(error))
+            self.call_button.setEnabled(False)
+
+    def _read_command(self) -> Any:
+        self.strip.set_result("bad", "")
+        if not self.form.validate_all():
+            return None
+        try:
+            return self._handlers.command()
+        except UserError as error:
+            self._show_error(error)
+            return None
+
+
+class RequestAnnualDuesDialog(RequestDuesDialog):
+    """Call the dues of the next year."""
+
+    def __init__(self, parent: QWidget | None, context: UiContext, draft: CampaignDraft) -> None:
+        subtitle = _(
+            "From {starts_on} to {ends_on}", starts_on=format_date(draft.starts_on), ends_on=format_date(draft.ends_on)
+        )
+        super().__init__(parent, context, _("Call the dues of {year}", year=draft.label), subtitle)
+        self._draft = draft
+        form = self.form
+        self.add_date_fields(draft.called_on, draft.due_on)
+        self.early_call_note = label("", "small", wrap=True)
+        form.add_widget(self.early_call_note)
+        form.changed.connect(lambda _key: self._update_early_call_note())
+        scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
+        form.add("scale_id", _("Scale"), scales)
+        self.vote, self._votes = label("", "small", tone="warn", wrap=True), AssemblyVotes()
+        form.add_widget(self.vote)
+        form.add(
+            "prorata",
+            _("Who joins during the year pays"),
+            ComboField([(method, _(text)) for method, text in PRORATA_LABELS.items()]),
+        )
+        form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
+        dues = context.opened.dues
+        self.build(
+            RequestDuesHandlers(command=self._build_command, preview=dues.preview_campaign, execute=dues.call_dues),
+            f"call:{draft.year}",
+        )
+        self._update_early_call_note()
+        form.changed.connect(lambda _key: self._update_vote_warning(self._votes))
+        self._live = LiveQuery(self, context, lambda app: app.dues.assembly_votes(), self._update_vote_warning)
+
+    def _update_vote_warning(self, votes: AssemblyVotes) -> None:
+        self._votes, scale_id = votes, self.form.values()["scale_id"]
+        warning = "".join(
+            format_unvoted_scale_warning(scale, votes) for scale in self._draft.scales if scale.id == scale_id
+        )
+        self.vote.setText(warning)
+        self.vote.setVisible(bool(warning))
+
+    def _update_early_call_note(self) -> None:
+        draft, day = self._draft, self.form.values()["called_on"]
+        self.early_call_note.setVisible(day is not None and day < draft.starts_on)
+        self.early_call_note.setText(
+            _(
+                "Called before {day}, these dues are in the accounts of the year before: as owed, and set "
+                "apart as income of {year}.",
+                day=format_date(draft.starts_on),
+                year=draft.label,
+            )
+        )
+
+    def _build_command(self) -> CallDues:
+        draft, values = self._draft, self.form.values()
+        return CallDues(
+            year=draft.year,
+            label=draft.label,
+            starts_on=draft.starts_on,
+            ends_on=draft.ends_on,
+            called_on=values["called_on"],
+            due_on=values["due_on"],
+            scale_id=values["scale_id"],
+            prorata=values["prorata"],
+        )
+
+
+class RequestMissingDuesDialog(RequestDuesDialog):
+    """Call dues from the members that a campaign has not called yet."""
+
+    def __init__(self, parent: QWidget | None, context: UiContext, campaign: CampaignRow, today: Any) -> None:
+        super().__init__(
+            parent,
+            context,
+            _("Call more members for {year}", year=campaign.label),
+            _("Who joined since, and those whose headcount or category was missing."),
+        )
+        self._campaign = campaign
+        self.add_date_fields(today, max(campaign.due_on, today + MIN_PAYMENT_TERM))
+        dues = context.opened.dues
+        self.build(
+            RequestDuesHandlers(
+                command=self._build_command, preview=dues.preview_missing_dues, execute=dues.call_missing_dues
+            ),
+            f"call:missing:{campaign.id}",
+        )
+
+    def _build_command(self) -> CallMissingDues:
+        values = self.form.values()
+        return CallMissingDues(campaign_id=self._campaign.id, called_on=values["called_on"], due_on=values["due_on"])
+
+
+class CampaignController(QObject):
+    """Run actions on the displayed campaign, ``detail``.
+
+    Emits ``scale_requested`` if a scale must be created first, and ``called`` once a new campaign exists and should be
+    shown.
+    """
+
+    scale_requested = Signal()
+    called = Signal()
+
+    def __init__(self, context: UiContext, view: QWidget) -> None:
+        super().__init__(view)
+        self._context, self._view = context, view
+        self._app = context.opened
+        self.detail: CampaignDetail | None = None
+
+    def call_year(self) -> None:
+        """Open the dialog that calls the next year's dues."""
+        app = self._app
+        act(self._context, lambda _progress: app.dues.campaign_draft(), on_done=self._show_call, owner=self)
+
+    def _show_call(self, draft: CampaignDraft) -> None:
+        if draft.scale_id is None:
+            self.scale_requested.emit()
+            return
+        dialog = RequestAnnualDuesDialog(self._view, self._context, draft)
+        dialog.accepted.connect(self.called)
+        self._open_dialog(dialog)
+
+    def call_missing(self) -> None:
+        """Open the dialog that calls dues from the members not called yet."""
+        if self.detail is not None and self.detail.campaign is not None:
+            self._open_dialog(RequestMissingDuesDialog(self._view, self._context, self.detail.campaign, self.detail.on))
+
+    def _open_dialog(self, dialog: RequestDuesDialog) -> None:
+        dialog.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
+        dialog.open()
+
+    def close_year(self) -> None:
+        """Ask for confirmation, then close the campaign."""
+        campaign = self.detail.campaign if self.detail is not None else None
+        if campaign is None or self.detail is None:
+            return
+        figures = self.detail.figures
+        warning = ngettext(
+            "{count} due is still owed and can be paid after the closing.",
+            "{count} dues are still owed and can be paid after the closing.",
+            figures.late.count + figures.to_come.count,
+        )
+        if not self._context.ask(
+            self._view, _("Close the year {year}?", year=campaign.label), warning, verb=_("Close the year")
+        ):
+            return
+        app, command = self._app, CloseCampaign(id=campaign.id, version=campaign.version)
+        act(self._context, lambda _progress: app.dues.close_campaign(command), owner=self)
+
+    def mark_sent(self) -> None:
+        """Mark the campaign's calls for dues as sent today."""
+        campaign = self.detail.campaign if self.detail is not None else None
+        if campaign is not None and self.detail is not None:
+            app = self._app
+            command = MarkCallsSent(id=campaign.id, version=campaign.version, sent_on=self.detail.on)
+            act(self._context, lambda _progress: app.dues.mark_calls_sent(command), owner=self)

@@ -1,0 +1,436 @@
+"""Generate the PDF documents of a grant dossier. The two forms list answers in Cerfa order."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from io import BytesIO
+from pathlib import PurePosixPath
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.money import EUR
+from secretariat.core.text_normalization import normalize
+from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.committees.rows import OfficerRow
+from secretariat.features.grants import rules as shares_and_funding_limits
+from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.queries.dossier_readiness import get_dossier_form_number
+from secretariat.features.grants.rows import DossierFile, GrantDossier, GrantExpenseRow, sum_optional_amounts
+from secretariat.features.grants.rules import (
+    GAP_KEY_PREFIX,
+    MULTI_FILE_KINDS,
+    QUESTIONS,
+    ZERO,
+    AidType,
+    DocumentReadiness,
+    ExpenseCategory,
+    GrantDocumentKind,
+    GrantStepKind,
+)
+from secretariat.features.grants.text import format_pending_document_line, format_warning_line, list_dossier_warnings
+from secretariat.pdf.merge_and_sanitize import concatenate_pdfs
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
+from secretariat.pdf.table_layout import Align, PdfColumn
+
+_BLANK = "…" * 12
+
+
+class DossierPdfWriter:
+    """Render the documents of one grant dossier as PDF bytes."""
+
+    def __init__(
+        self,
+        dossier: GrantDossier,
+        association: AssociationDetail,
+        logo: bytes | None,
+        officers: Sequence[OfficerRow],
+        member_count: int,
+    ) -> None:
+        self._dossier, self._detail, self._row = dossier, dossier.detail, dossier.detail.row
+        self._association, self._officers, self._member_count = association, officers, member_count
+        self._letterhead = build_letterhead(association, logo)
+
+    def render_document(self, document: GrantDocumentKind, title: str) -> bytes:
+        """Render a generated document as PDF: form, narrative, officers, bank details or power to sign."""
+        if document is GrantDocumentKind.FORM:
+            is_request = self._dossier.step is GrantStepKind.REQUEST
+            note = _(
+                "Answers in the order of the form cerfa {number}, to carry over to it or to the funder’s site.",
+                number=get_dossier_form_number(self._detail, self._dossier.step),
+            )
+            return self._render_pdf(
+                title,
+                self._build_application_parts() if is_request else self._build_financial_report_parts(),
+                self._subtitle,
+                note,
+            )
+        if document is GrantDocumentKind.STORY:
+            return self._render_pdf(title, self._build_narrative_parts(), self._subtitle)
+        build_parts = {
+            GrantDocumentKind.OFFICERS: self._build_officer_parts,
+            GrantDocumentKind.BANK: self._build_bank_parts,
+            GrantDocumentKind.POWER: self._build_power_to_sign_parts,
+        }[document]
+        return self._render_pdf(
+            title, build_parts(), _("As of {day}", day=locale_formatting.format_date(self._row.today))
+        )
+
+    def render_checklist(self, lines: Sequence[str]) -> bytes:
+        """Render the PDF page that lists the items still to supply."""
+        part = SummarySection(title=_("Take this page off before sending"), prose=tuple(lines))
+        return self._render_pdf(_("Still to supply"), (part,), self._subtitle)
+
+    @property
+    def _subtitle(self) -> str:
+        return f"{self._row.title} · {grants_text.format_grant_subtitle(self._row)}"
+
+    def _render_pdf(self, title: str, parts: Sequence[SummarySection], *notes: str) -> bytes:
+        buffer = BytesIO()
+        write_summary(
+            buffer, SectionedSummaryContent(letterhead=self._letterhead, title=title, notes=notes, parts=tuple(parts))
+        )
+        return buffer.getvalue()
+
+    def _format_amount(self, amount: Decimal) -> str:
+        return grants_text.format_grant_amount(amount, self._row.currency)
+
+    def _build_answer_table(self, title: str, *rows: tuple[str, str], texts: tuple[str, ...] = ()) -> SummarySection:
+        columns = (PdfColumn(title=pgettext("form", "Heading")), PdfColumn(title=pgettext("form", "Answer"), width=2.2))
+        return SummarySection(
+            title=title, columns=columns, rows=[(label, text or _BLANK) for label, text in rows], texts=texts
+        )
+
+    def _build_answer_rows(self, *keys: str) -> list[tuple[str, str]]:
+        questions, rows = {question.key: question for question in QUESTIONS[self._dossier.step]}, []
+        for key in keys:
+            text = self._detail.answers.get(key, "")
+            full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text) if key == "full_time" else None
+            if text or questions[key].is_needed:
+                rows.append(
+                    (
+                        _(questions[key].label),
+                        text if full_time_count is None else locale_formatting.format_number(full_time_count),
+                    )
+                )
+        return rows
+
+    def _build_identity_rows(self) -> list[tuple[str, str]]:
+        association = self._association
+        number = (
+            ("RIDET", locale_formatting.format_ridet(association.ridet))
+            if association.ridet
+            else ("SIRET", locale_formatting.format_siret(association.siret))
+        )
+        return [
+            (_("Name"), association.name),
+            number,
+            *[("RNA", association.rna)] * bool(association.rna),
+            (_("Registered seat"), format_registered_address(association)),
+        ]
+
+    def _build_signature_part(self, title: str, *texts: str, signer: str = "") -> SummarySection:
+        signer = signer or self._detail.answers.get("signer") or self._dossier.representative
+        rows = ((_("Signed by"), signer), (_("Place and day"), ""), (_("Signature"), "\xa0\n\xa0\n\xa0"))
+        return self._build_answer_table(title, *rows, texts=texts)
+
+    def _format_cost_label(self, cost: GrantExpenseRow) -> str:
+        account = _(cost.nature.label) if cost.nature is ExpenseCategory.INDIRECT else cost.nature.value
+        return f"{account} · {cost.label}" + f" ({cost.year})" * (self._row.year_from != self._row.year_to)
+
+    def _sort_costs_by_account(self) -> list[GrantExpenseRow]:
+        return sorted(self._detail.costs, key=lambda cost: (list(ExpenseCategory).index(cost.nature), cost.number))
+
+    def _build_income_part(self, cost: Decimal) -> SummarySection:
+        """Build the income table. The cost that no funder covers counts as own resources.
+
+        Contributions in kind are labelled by meaning, not by account number (NET-12, NET-23).
+        """
+        row, volunteering = self._row, self._row.volunteering or ZERO
+        is_request = self._dossier.step is GrantStepKind.REQUEST  # a report lists only funders who granted
+        payers = (
+            (row, row.funding),
+            *((other, part) for other, part in self._detail.co_funding if is_request or other.granted),
+        )
+        rows = [(f"{70 if payer.aid is AidType.SERVICE else 74} · {payer.funder}", part) for payer, part in payers]
+        rows.append((_("Own resources"), max(ZERO, cost - sum_optional_amounts(part for _name, part in rows))))
+        rows += [(_("Volunteering, in kind"), volunteering)] * bool(volunteering)
+        total_income = sum_optional_amounts(part for _name, part in rows)
+        share = shares_and_funding_limits.ratio(row.funding, total_income)
+        note = _(
+            "The subsidy of {amount} is {share} of all products.",
+            amount=self._format_amount(row.funding),
+            share=locale_formatting.NOTHING if share is None else locale_formatting.format_percent(share),
+        )
+        return SummarySection(
+            title=_("Products of the action"),
+            columns=(PdfColumn(title=_("Origin"), width=3), _build_right_aligned_column(_("Amount"))),
+            rows=[(name, self._format_amount(part)) for name, part in (*rows, (_("Total"), total_income))],
+            texts=(note,),
+        )
+
+    def _build_application_parts(self) -> list[SummarySection]:
+        row, detail, association = self._row, self._detail, self._association
+        contact_details = " · ".join(
+            filter(
+                None,
+                (
+                    locale_formatting.format_phone(association.phone) if association.phone else "",
+                    association.email,
+                    association.website,
+                ),
+            )
+        )
+        lines = [
+            (self._format_cost_label(cost), self._format_amount(cost.own.planned) if cost.own.planned else _BLANK[:3])
+            for cost in self._sort_costs_by_account()
+        ]
+        return [
+            self._build_answer_table(
+                _("The request"),
+                (_("Addressed to"), row.funder),
+                (_("Financial years"), row.years),
+                (_("Amount asked for"), self._format_amount(row.asked)),
+            ),
+            self._build_answer_table(
+                _("The association"),
+                *self._build_identity_rows(),
+                (_("How to reach it"), contact_details),
+                (_("Legal representative"), self._dossier.representative),
+                *self._build_answer_rows("contact", "approvals", "network", "notice"),
+            ),
+            self._build_answer_table(
+                _("Human means"),
+                (_("Number of members"), locale_formatting.format_number(self._member_count)),
+                *self._build_answer_rows("volunteers", "staff", "full_time"),
+            ),
+            self._build_answer_table(
+                _("The action"),
+                (_("Title"), row.title),
+                *self._build_answer_rows(
+                    *(question.key for question in QUESTIONS[GrantStepKind.REQUEST] if not question.is_lasting)
+                ),
+            ),
+            SummarySection(
+                title=_("Charges of the action"),
+                columns=(PdfColumn(title=_("Expense"), width=3), _build_right_aligned_column(_("Forecast"))),
+                rows=[*lines, (_("Total"), self._format_amount(detail.planned))],
+            ),
+            self._build_income_part(detail.planned),
+            self._build_signature_part(
+                _("Attestations"),
+                _(
+                    "The form has its signatory declare that the association subscribes to the contract of republican "
+                    "commitment (decree 2021-1947), of which it informs its members, and state the public aid that it "
+                    "received over three years."
+                ),
+            ),
+        ]
+
+    def _build_financial_report_parts(self) -> list[SummarySection]:
+        row, detail = self._row, self._detail
+
+        def format_cells(name: str, planned: Decimal, actual: Decimal) -> tuple[str, ...]:
+            return (
+                name,
+                self._format_amount(planned),
+                self._format_amount(actual),
+                grants_text.format_whole_percent(shares_and_funding_limits.whole_percent(actual, planned)),
+                grants_text.format_budget_variance(planned, actual, row.currency),
+            )
+
+        lines = [
+            format_cells(self._format_cost_label(cost), cost.own.planned, cost.own.kept)
+            for cost in self._sort_costs_by_account()
+        ]
+        amount_width = 1.1 if row.currency == EUR else 1.6  # amounts in francs run into millions
+        expense = PdfColumn(title=_("Expense"), width=3.7 - amount_width)
+        columns = (
+            expense,
+            _build_right_aligned_column(_("Forecast"), amount_width),
+            _build_right_aligned_column(_("Spent in fact"), amount_width),
+            _build_right_aligned_column("%", 0.7),
+            _build_right_aligned_column(_("Gap to the forecast"), amount_width + 0.8),
+        )
+        allocation_rows = [
+            (
+                str(cost.number),
+                cost.label,
+                self._format_amount(cost.paid),
+                ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares),
+            )
+            for cost in detail.costs
+        ]
+        return [
+            self._build_answer_table(_("The association"), *self._build_identity_rows()),
+            self._build_answer_table(
+                _("The action"),
+                (_("Title"), row.title),
+                (_("What was done"), self._dossier.story),
+                *self._build_answer_rows("reached", "places", "results", "remarks"),
+            ),
+            SummarySection(
+                title=_("Charges of the action"),
+                columns=columns,
+                rows=[*lines, format_cells(_("Total"), detail.planned, detail.actual_cost)],
+            ),
+            self._build_income_part(detail.actual_cost),
+            SummarySection(
+                title=_("How the expenses are shared"),
+                rows=allocation_rows,
+                columns=(
+                    PdfColumn(title=_("No."), width=0.4),
+                    expense,
+                    _build_right_aligned_column(_("Paid in all"), amount_width),
+                    PdfColumn(title=_("Shared between the actions"), width=3.3),
+                ),
+            ),
+            self._build_variance_part(),
+            self._build_signature_part(_("Signature")),
+        ]
+
+    def _build_variance_part(self) -> SummarySection:
+        rows = (
+            (
+                f"{cost.label}\n"
+                f"{grants_text.format_budget_variance(cost.own.planned, cost.own.kept, self._row.currency)}",
+                self._detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}", ""),
+            )
+            for cost in self._detail.costs_to_explain
+        )
+        return self._build_answer_table(_("Gaps to the forecast"), *rows)
+
+    def _build_narrative_parts(self) -> list[SummarySection]:
+        return [
+            SummarySection(title=_("What was done"), prose=tuple(filter(None, self._dossier.story.splitlines()))),
+            self._build_variance_part(),
+        ]
+
+    def _build_officer_parts(self) -> list[SummarySection]:
+        """Build the list of officers, without the addresses and birth dates that a funder does not need."""
+        columns = tuple(
+            PdfColumn(title=title) for title in (_("Name"), _("Function in the association"), _("Organisation"))
+        )
+        rows = [
+            (f"{officer.first_name} {officer.last_name}", ", ".join(officer.functions), officer.organisation)
+            for officer in self._officers
+        ]
+        return [SummarySection(title=self._association.name, columns=columns, rows=rows)]
+
+    def _build_bank_parts(self) -> list[SummarySection]:
+        association = self._association
+        rows = (
+            (_("Holder of the account"), association.account_holder or association.name),
+            ("IBAN", locale_formatting.format_iban(association.iban)),
+            ("BIC", association.bic),
+        )
+        return [
+            self._build_answer_table(
+                association.name, *rows, texts=(_("Details given by the association, not by its bank."),)
+            )
+        ]
+
+    def _build_power_to_sign_parts(self) -> list[SummarySection]:
+        giver, row = self._dossier.representative or _BLANK, self._row
+        signer = self._detail.answers.get("signer", "")
+        text = _(
+            "{giver}, legal representative of {association}, gives power to {signer} to sign the request for a "
+            "subsidy “{title}” addressed to {funder}.",
+            giver=giver,
+            association=self._association.name,
+            signer=signer + "," * ("," in signer),
+            title=row.title,
+            funder=row.funder,
+        )
+        return [
+            SummarySection(title=row.title, prose=(text,)),
+            self._build_signature_part(_("Signature"), signer=giver),
+        ]
+
+
+def _build_right_aligned_column(title: str, width: float = 1.1) -> PdfColumn:
+    return PdfColumn(title=title, width=width, align=Align.RIGHT)
+
+
+_MAX_STEM_LENGTH = 50
+
+
+def _slugify(text: str) -> str:
+    """Convert text to a short ASCII file name that any funder's website accepts."""
+    return re.sub(r"[^a-z0-9]+", "-", normalize(text))[:_MAX_STEM_LENGTH].strip("-")
+
+
+def build_dossier_file_name(dossier: GrantDossier, suffix: str) -> str:
+    """Build the file name of a dossier, such as « demande-numerique-responsable-2027.zip »."""
+    return f"{_build_file_stems(dossier)[GrantDocumentKind.FORM]}-{_slugify(dossier.detail.row.title)}{suffix}"
+
+
+def _build_file_stems(dossier: GrantDossier) -> dict[GrantDocumentKind, str]:
+    stems = _(
+        "request account statutes officers accounts auditor activity budget bank power convention proof story paper"
+    ).split()
+    del stems[dossier.step is GrantStepKind.REQUEST]
+    return dict(zip(GrantDocumentKind, stems, strict=False))
+
+
+def assign_dossier_file_names(dossier: GrantDossier, files: Sequence[DossierFile]) -> dict[str, DossierFile]:
+    """Return the files of the required documents by numbered file name, such as « 01-demande.pdf ».
+
+    The number of a missing document is skipped.
+    """
+    stems, named = _build_file_stems(dossier), {}
+    for number, document in enumerate(dossier.required_documents, 1):
+        for file in (candidate for candidate in files if candidate.kind is document.kind):
+            original, stem = PurePosixPath(file.name.replace("/", "-")), f"{number:02}-{stems[file.kind]}"
+            stem += f"-{_slugify(original.stem)}".rstrip("-") if file.kind in MULTI_FILE_KINDS else ""
+            suffix = ".pdf" if file.preview_pdf else f".{_slugify(original.suffix)}".rstrip(".")
+            names = (f"{stem}{f'-{rank}' * (rank > 1)}{suffix}" for rank in range(1, len(files) + 1))
+            named[next(name for name in names if name not in named)] = file
+    return named
+
+
+def list_items_to_supply(dossier: GrantDossier) -> list[str]:
+    """List the warnings about a dossier's figures, then its required documents that are not ready."""
+    document_lines = (
+        f"{number:02} · {format_pending_document_line(document)}"
+        for number, document in enumerate(dossier.required_documents, 1)
+        if document.readiness is not DocumentReadiness.READY
+    )
+    return [*map(format_warning_line, list_dossier_warnings(dossier)), *document_lines]
+
+
+def build_dossier_zip(dossier: GrantDossier, files: Sequence[DossierFile]) -> tuple[bytes, list[str]]:
+    """Return (ZIP archive, items still to supply) for a dossier.
+
+    The items are also written to « 00-a-fournir.txt ». Attached files are included unchanged.
+    """
+    buffer, pending = BytesIO(), list_items_to_supply(dossier)
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
+        if pending:
+            text = "\r\n".join((" · ".join((_("Still to supply"), dossier.detail.row.title)), "", *pending, ""))
+            archive.writestr(_("00-to-supply.txt"), text.encode("utf-8-sig"))
+        for name, file in assign_dossier_file_names(dossier, files).items():
+            archive.writestr(name, file.content)
+    return buffer.getvalue(), pending
+
+
+def build_dossier_pdf(
+    dossier: GrantDossier, files: Sequence[DossierFile], render_checklist: Callable[[Sequence[str]], bytes]
+) -> tuple[bytes, list[str]]:
+    """Return (merged PDF, items still to supply) for a dossier.
+
+    The items, which include the files that are not PDFs, are rendered by ``render_checklist`` as the first page.
+    """
+    buffer, named = BytesIO(), assign_dossier_file_names(dossier, files).values()
+    pending = list_items_to_supply(dossier)
+    pending += (
+        _("“{name}” is no readable PDF: send it apart.", name=file.name) for file in named if not file.preview_pdf
+    )
+    concatenate_pdfs(
+        buffer,
+        [*([render_checklist(pending)] if pending else []), *(file.preview_pdf for file in named if file.preview_pdf)],
+    )
+    return buffer.getvalue(), pending

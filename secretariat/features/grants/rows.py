@@ -1,0 +1,480 @@
+"""Define read-only rows for grants. Amounts are in the currency given by each grant row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.money import Currency
+from secretariat.features.grants import rules as shares_and_funding_limits
+from secretariat.features.grants.rules import (
+    AHEAD_DAYS,
+    PAYMENT_STEPS,
+    ZERO,
+    AidType,
+    DocumentReadiness,
+    ExpenseCategory,
+    GrantDocumentKind,
+    GrantStatus,
+    GrantStepKind,
+    compute_grant_payment_due_date,
+    compute_report_due_date,
+)
+
+
+def sum_optional_amounts(amounts: Iterable[Decimal | None]) -> Decimal:
+    """Sum amounts, ignoring None."""
+    return sum((amount for amount in amounts if amount), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantStepRow:
+    """Hold a grant step. If a bank line paid it, the date and amount come from that line."""
+
+    id: int | None = None
+    version: int | None = None
+    kind: GrantStepKind
+    due_on: date | None = None
+    done_on: date | None = None
+    amount: Decimal | None = None
+    line_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantDeadline:
+    """Hold the due date of a pending grant step."""
+
+    grant: GrantRow
+    kind: GrantStepKind
+    due_on: date
+
+    @property
+    def days_left(self) -> int:
+        return (self.due_on - self.grant.today).days
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantRow:
+    """Hold a grant as of ``today``.
+
+    ``years`` is the label of its financial years and ``closed_on`` the end of the last one. ``needs_convention`` is
+    true if the funder's grants together exceed the threshold for a written agreement in one of these years.
+    """
+
+    id: int
+    version: int
+    funder_id: int
+    funder: str
+    action_id: int
+    action: str
+    aid: AidType
+    year_from: int
+    year_to: int
+    years: str
+    closed_on: date
+    asked: Decimal
+    granted: Decimal | None
+    refusal: str
+    reference: str
+    cap_percent: int | None
+    gap_percent: int
+    volunteering: Decimal | None
+    steps: tuple[GrantStepRow, ...]
+    needs_convention: bool
+    currency: Currency
+    today: date
+
+    @property
+    def title(self) -> str:
+        return self.action if self.action.endswith(self.years) else f"{self.action} {self.years}"
+
+    @property
+    def amount(self) -> Decimal:
+        """Return the amount granted, or the amount requested if nothing is granted yet."""
+        return self.granted or self.asked
+
+    @property
+    def instalments(self) -> tuple[GrantStepRow, ...]:
+        return tuple(step for step in self.steps if step.kind in PAYMENT_STEPS)
+
+    @property
+    def received(self) -> Decimal:
+        return sum_optional_amounts(instalment.amount for instalment in self.instalments if instalment.done_on)
+
+    @property
+    def awaited(self) -> Decimal:
+        """Return the amount still to receive; zero after the final payment, even a reduced one."""
+        is_over = self.step(GrantStepKind.BALANCE).done_on or self.aid is AidType.IN_KIND
+        return ZERO if is_over else max(ZERO, (self.granted or ZERO) - self.received)
+
+    @property
+    def unrecorded_amount(self) -> Decimal:
+        """Return the shortfall when the final payment was received but the advances were not recorded."""
+        advances_recorded = self.advances and all(advance.done_on for advance in self.advances)
+        return (
+            max(ZERO, self.amount - self.received)
+            if self.step(GrantStepKind.BALANCE).done_on and not advances_recorded
+            else ZERO
+        )
+
+    @property
+    def funding(self) -> Decimal:
+        """Return the grant's contribution to its action: its amount, or the total received once paid out."""
+        return self.received + self.unrecorded_amount if self.step(GrantStepKind.BALANCE).done_on else self.amount
+
+    @property
+    def report_due_on(self) -> date:
+        """Return the financial report's due date: the agreed one, else the legal one."""
+        return self.step(GrantStepKind.REPORT).due_on or compute_report_due_date(self.closed_on)
+
+    @property
+    def standing(self) -> GrantStatus:
+        """Return the status of the grant, computed from its steps."""
+        if self.refusal:
+            return GrantStatus.REFUSED
+        if self.step(GrantStepKind.REPORT).done_on:
+            return GrantStatus.RUNNING if self.awaited else GrantStatus.SETTLED
+        is_near = self.today > self.closed_on or (self.report_due_on - self.today).days <= AHEAD_DAYS
+        return GrantStatus.TO_RENDER if self.granted and is_near else GrantStatus.RUNNING
+
+    @property
+    def is_over(self) -> bool:
+        return self.standing in (GrantStatus.SETTLED, GrantStatus.REFUSED)
+
+    @property
+    def current(self) -> GrantStepKind | None:
+        """Return the step in progress, or None for a closed grant. Steps that do not apply are skipped."""
+        if self.is_over:
+            return None
+        if not self.granted:
+            return GrantStepKind.DECISION if self.step(GrantStepKind.REQUEST).done_on else GrantStepKind.REQUEST
+        if self.step(GrantStepKind.REPORT).done_on:
+            return GrantStepKind.BALANCE
+        if self.standing is GrantStatus.TO_RENDER:
+            return GrantStepKind.REPORT
+        convention = self.step(GrantStepKind.CONVENTION)
+        if not convention.done_on and (self.needs_convention or convention.due_on):
+            return GrantStepKind.CONVENTION
+        is_awaited = self.awaited and not (self.instalments and all(advance.done_on for advance in self.advances))
+        return GrantStepKind.ADVANCE if is_awaited else GrantStepKind.REPORT
+
+    @property
+    def advances(self) -> tuple[GrantStepRow, ...]:
+        return tuple(step for step in self.steps if step.kind is GrantStepKind.ADVANCE)
+
+    @property
+    def dossier_step(self) -> GrantStepKind:
+        """Return the step whose dossier is due: the financial report once granted, else the application."""
+        return GrantStepKind.REPORT if self.granted else GrantStepKind.REQUEST
+
+    def step(self, kind: GrantStepKind) -> GrantStepRow:
+        """Return the first step of a kind, or an empty step if none is recorded."""
+        return next((step for step in self.steps if step.kind is kind), GrantStepRow(kind=kind))
+
+    def prorate(self, year_from: int, year_to: int, amount: Decimal | None = None) -> Decimal:
+        """Return the part of the grant (or of ``amount``) within a range of years, spread evenly per year."""
+        overlap_years = max(0, min(year_to, self.year_to) - max(year_from, self.year_from) + 1)
+        return (self.amount if amount is None else amount) * overlap_years / (self.year_to - self.year_from + 1)
+
+    @property
+    def deadlines(self) -> tuple[GrantDeadline, ...]:
+        """Return the grant's open deadlines, earliest first (NET-21)."""
+        if self.is_over:
+            return ()
+        kinds = (GrantStepKind.CONVENTION, *PAYMENT_STEPS) if self.granted else (self.current,)
+        days = [
+            (step.due_on, step.kind)
+            for step in self.steps
+            if step.kind in kinds
+            and step.due_on
+            and not step.done_on
+            and (self.awaited or step.kind not in PAYMENT_STEPS)
+        ]
+        if self.granted and not self.step(GrantStepKind.REPORT).done_on:
+            days.append((self.report_due_on, GrantStepKind.REPORT))
+        if self.awaited and not self.instalments and (notified_on := self.step(GrantStepKind.DECISION).done_on):
+            days.append((compute_grant_payment_due_date(notified_on), GrantStepKind.ADVANCE))
+        return tuple(GrantDeadline(grant=self, kind=kind, due_on=day) for day, kind in sorted(days))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceivedInstalmentRow:
+    """Hold a grant payment that was received; ``id`` is the id of its step."""
+
+    id: int
+    subsidy_id: int
+    funder: str
+    title: str
+    aid: AidType
+    on: date
+    amount: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantBankLine:
+    """Hold a bank line categorised as a grant."""
+
+    id: int
+    on: date
+    amount: Decimal
+    text: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantYearTotal:
+    """Hold the public money received in a financial year, and the thresholds that it exceeds (SUB-2).
+
+    ``tells_salaries`` means that the accounts must disclose executive pay. ``loose`` sums that year's grant bank lines
+    linked to no grant. It is reported but not counted.
+    """
+
+    year: int
+    label: str
+    received: Decimal
+    needs_auditor: bool
+    tells_salaries: bool
+    loose: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantsOverview:
+    """Hold the data of the « Financements » page.
+
+    ``totals`` covers last year and this year. ``unlinked_lines`` are the grant bank lines not yet linked to a grant.
+    """
+
+    rows: tuple[GrantRow, ...]
+    totals: tuple[GrantYearTotal, ...]
+    unlinked_lines: tuple[GrantBankLine, ...]
+    funders: tuple[str, ...]
+    actions: tuple[str, ...]
+    year: int
+    currency: Currency
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExpenseShareRow:
+    """Hold an action's share of an expense; ``kept`` is the amount charged to the action."""
+
+    action_id: int
+    action: str
+    percent: int
+    kept: Decimal
+    planned: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantExpenseRow:
+    """Hold an expense with all its shares.
+
+    ``own`` is the share of the grant's action, ``twice`` the amount that the shares claim beyond what was paid, and
+    ``number`` the position in the expense table.
+    """
+
+    id: int
+    version: int
+    number: int
+    label: str
+    year: int
+    nature: ExpenseCategory
+    paid: Decimal
+    shares: tuple[ExpenseShareRow, ...]
+    own: ExpenseShareRow
+    twice: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantFileRow:
+    """Describe a file attached to a grant."""
+
+    id: int
+    step: GrantStepKind
+    paper: GrantDocumentKind
+    expense_id: int | None
+    name: str
+    digest: str
+    added_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountsVote:
+    """Describe the assembly that has a year's accounts on its agenda."""
+
+    meeting_id: int
+    held_on: date
+    year: int
+    label: str
+    is_approved: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class YearActivitySummary:
+    """Hold the key figures of a year's activity report."""
+
+    label: str
+    is_frozen: bool
+    members: int
+    events: int
+    participations: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantDetail:
+    """Hold a grant with the costs of its action.
+
+    Attributes:
+        other_costs: Expenses of the same years in which the action has no share.
+        co_funding: (grant, amount within these years) for the action's other grants.
+        unreported: Other grants of the same funder whose financial report is due.
+        de_minimis: Total de minimis aid over three years.
+        can_carry: Whether last year's expenses can be copied.
+        party_id: The party with the funder's name.
+        printed_for: The step whose dossier the figures are computed for.
+    """
+
+    row: GrantRow
+    costs: tuple[GrantExpenseRow, ...]
+    other_costs: tuple[GrantExpenseRow, ...]
+    co_funding: tuple[tuple[GrantRow, Decimal], ...]
+    unreported: tuple[GrantRow, ...]
+    de_minimis: Decimal
+    files: tuple[GrantFileRow, ...]
+    answers: Mapping[str, str]
+    vote: AccountsVote | None
+    can_carry: bool
+    party_id: int | None
+    printed_for: GrantStepKind | None = None
+
+    @property
+    def actual_cost(self) -> Decimal:
+        """Return the total of the paid expenses charged to the grant's action."""
+        return sum_optional_amounts(cost.own.kept for cost in self.costs)
+
+    @property
+    def planned(self) -> Decimal:
+        return sum_optional_amounts(cost.own.planned for cost in self.costs)
+
+    @property
+    def uses_actual_cost(self) -> bool:
+        """Return whether the grant is assessed on actual spending rather than on its budget.
+
+        The budget applies until it is granted, then while its years run, spending stays within budget and no report is
+        due or sent.
+        """
+        row = self.row
+        if self.printed_for is not None:
+            return bool(row.granted) and self.printed_for is GrantStepKind.REPORT
+        return bool(row.granted) and (
+            row.today > row.closed_on
+            or row.standing is not GrantStatus.RUNNING
+            or self.actual_cost > self.planned
+            or row.step(GrantStepKind.REPORT).done_on is not None
+        )
+
+    @property
+    def cost(self) -> Decimal:
+        """Return the cost on which the grant is assessed: actual spending or the budget."""
+        return self.actual_cost if self.uses_actual_cost else self.planned or self.actual_cost
+
+    @property
+    def co_funding_total(self) -> Decimal:
+        """Return the amount that other grants contribute to the same action."""
+        return sum_optional_amounts(part for _other, part in self.co_funding)
+
+    @property
+    def ceiling(self) -> Decimal:
+        """Return the largest amount that the funder pays for the action's cost."""
+        return shares_and_funding_limits.compute_funding_ceiling(
+            self.cost, self.row.volunteering or ZERO, self.row.cap_percent, self.row.currency
+        )
+
+    @property
+    def over_ceiling(self) -> Decimal:
+        """Return the funding above the ceiling, which the funder would withhold or reclaim."""
+        return max(ZERO, self.row.funding - self.ceiling) if self.cost and self.row.aid is not AidType.IN_KIND else ZERO
+
+    @property
+    def funded_twice(self) -> Decimal:
+        """Return the part of the cost covered by both this funder and others; zero for aid in kind."""
+        if self.row.aid is AidType.IN_KIND:
+            return ZERO
+        return max(ZERO, min(self.row.funding, self.cost) + min(self.co_funding_total, self.cost) - self.cost)
+
+    @property
+    def claimed_twice(self) -> Decimal:
+        """Return the total claimed twice, through shares above 100 % or overlapping funders."""
+        return sum_optional_amounts(cost.twice for cost in self.costs) + self.funded_twice
+
+    @property
+    def costs_to_explain(self) -> tuple[GrantExpenseRow, ...]:
+        """Return the expenses whose variance from the budget must be explained; empty without a budget."""
+        tolerance = self.row.gap_percent
+        return tuple(
+            cost
+            for cost in self.costs
+            if self.planned
+            and shares_and_funding_limits.exceeds_budget_tolerance(cost.own.planned, cost.own.kept, tolerance)
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DossierDocumentRow:
+    """Describe one document of a dossier, with its source and its missing items (``lacks``).
+
+    ``files`` holds (name, digest) pairs. An available document without files is generated by the program.
+    """
+
+    kind: GrantDocumentKind
+    title: str
+    detail: str
+    readiness: DocumentReadiness
+    is_wanted: bool = True
+    lacks: tuple[str, ...] = ()
+    files: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def id(self) -> GrantDocumentKind:
+        return self.kind
+
+    @property
+    def is_available(self) -> bool:
+        return self.readiness not in (DocumentReadiness.MISSING, DocumentReadiness.AWAITED, DocumentReadiness.TO_FREEZE)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrantDossier:
+    """Hold the documents to send to the funder for one step.
+
+    ``story`` is the reviewed narrative, else the generated draft. ``year`` is the year of the activity report.
+    """
+
+    detail: GrantDetail
+    step: GrantStepKind
+    documents: tuple[DossierDocumentRow, ...]
+    story: str
+    year: int
+    representative: str
+    remark: str
+
+    @property
+    def required_documents(self) -> tuple[DossierDocumentRow, ...]:
+        return tuple(document for document in self.documents if document.is_wanted)
+
+    @property
+    def without_saved_copy(self) -> GrantDossier:
+        """Return the dossier without its own archived copy, so that saving it does not count as a change."""
+        files = tuple(file for file in self.detail.files if file.paper is not GrantDocumentKind.DOSSIER)
+        return replace(self, detail=replace(self.detail, files=files))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DossierFile:
+    """Hold one file of a dossier. ``preview_pdf`` is a version safe to display; empty if it is not a PDF."""
+
+    kind: GrantDocumentKind
+    name: str
+    content: bytes
+    preview_pdf: bytes
+    pages: int

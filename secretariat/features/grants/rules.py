@@ -1,0 +1,275 @@
+"""Define the steps of a grant, the documents and questions of its dossier, and the limits on its funding."""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
+from decimal import ROUND_DOWN, Decimal
+from fractions import Fraction
+from itertools import pairwise
+from typing import NamedTuple
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.money import EUR, Currency, round_half_up
+
+AHEAD_DAYS, NEAR_DAYS = 60, 30
+"""Days before a deadline from which it is shown, and from which it is shown as urgent."""
+SPARE_DAYS = 5
+"""Minimum number of days between the vote on the accounts and the financial report's due date."""
+PAYMENT_DAYS = 60
+GAP_PERCENT = 10
+MAX_GRANT_YEARS = 10
+
+
+class AidType(TextChoices):
+    """Type of aid requested. Only public money counts towards the thresholds (NET-10, NET-14)."""
+
+    MONEY = "money", N_("Public subsidy")
+    DE_MINIMIS = "de_minimis", N_("Public subsidy, de minimis aid")
+    EMPLOYMENT = "employment", N_("Employment aid that the accountant does not count")
+    IN_KIND = "in_kind", N_("Help in kind")
+    PRIVATE = "private", N_("Patronage or private fund")
+    SERVICE = "service", N_("Service sold")
+
+    @property
+    def is_counted(self) -> bool:
+        """Return whether this type of aid counts towards the legal thresholds for public money."""
+        return self in (AidType.MONEY, AidType.DE_MINIMIS)
+
+
+class GrantStepKind(TextChoices):
+    """The six steps of a grant, in order."""
+
+    REQUEST = "request", N_("Request")
+    DECISION = "decision", N_("Decision")
+    CONVENTION = "convention", N_("Convention")
+    ADVANCE = "advance", N_("Advance payment")
+    REPORT = "report", N_("Final account")
+    BALANCE = "balance", N_("Last payment")
+
+
+PAYMENT_STEPS = (GrantStepKind.ADVANCE, GrantStepKind.BALANCE)
+DOSSIER_STEPS = (GrantStepKind.REQUEST, GrantStepKind.REPORT)
+"""The steps for which a dossier is prepared."""
+
+
+class GrantStatus(enum.StrEnum):
+    """Status of a grant, in list order. Computed from its steps and never stored."""
+
+    TO_RENDER = "to_render"
+    RUNNING = "running"
+    SETTLED = "settled"
+    REFUSED = "refused"
+
+
+class ExpenseCategory(TextChoices):
+    """Expense accounts, in the order in which both Cerfa forms list them."""
+
+    PURCHASES = "60", N_("Purchases")
+    RENTS = "61", N_("Rents and outside services")
+    FEES = "62", N_("Fees, publicity, travel")
+    TAXES = "63", N_("Taxes and duties")
+    STAFF = "64", N_("Staff costs")
+    OTHER = "65", N_("Other running costs")
+    FINANCIAL = "66", N_("Financial costs")
+    EXCEPTIONAL = "67", N_("Exceptional costs")
+    DEPRECIATION = "68", N_("Depreciation")
+    INDIRECT = "indirect", N_("Indirect costs")
+
+
+def compute_report_due_date(closed_on: date) -> date:
+    """Return the legal due date of a grant's financial report: six months after the year's end.
+
+    It applies even on a Sunday (law 2000-321, art. 10; TV-NET-02).
+    """
+    return add_months(closed_on, 6)
+
+
+def compute_grant_payment_due_date(notified_on: date) -> date:
+    """Return the date by which a grant must be paid if its agreement sets none (NET-15)."""
+    return notified_on + timedelta(days=PAYMENT_DAYS)
+
+
+def compute_assembly_delay(assembly_on: date, due_on: date) -> int:
+    """Return by how many days the vote on the accounts is too late for the financial report, or 0."""
+    return max(0, (assembly_on - due_on).days + SPARE_DAYS)
+
+
+class GrantDocumentKind(TextChoices):
+    FORM = "form", N_("Form of the funder")
+    STATUTES = "statutes", N_("Statutes in force")
+    OFFICERS = "officers", N_("Persons in charge of the administration")
+    ACCOUNTS = "accounts", N_("Approved accounts")
+    AUDITOR = "auditor", N_("Report of the auditor")
+    ACTIVITY = "activity", N_("Activity report")
+    BUDGET = "budget", N_("Budget of the association")
+    BANK = "bank", N_("Statement of bank identity")
+    POWER = "power", N_("Power of the signatory")
+    CONVENTION = "convention", N_("Signed convention")
+    VOUCHERS = "vouchers", N_("Proof of an expense")
+    STORY = "story", N_("Story of the action")
+    OTHER = "other", N_("Another paper")
+    DOSSIER = "dossier", N_("Dossier as it was saved")
+
+
+class DocumentReadiness(enum.StrEnum):
+    """Preparation status of a dossier document."""
+
+    READY = "ready"
+    TO_COMPLETE = "to_complete"
+    TO_READ = "to_read"
+    TO_SIGN = "to_sign"
+    TO_FREEZE = "to_freeze"
+    AWAITED = "awaited"
+    MISSING = "missing"
+
+
+DOCUMENTS_BY_STEP = {
+    GrantStepKind.REQUEST: (
+        GrantDocumentKind.FORM,
+        GrantDocumentKind.STATUTES,
+        GrantDocumentKind.OFFICERS,
+        GrantDocumentKind.ACCOUNTS,
+        GrantDocumentKind.AUDITOR,
+        GrantDocumentKind.ACTIVITY,
+        GrantDocumentKind.BUDGET,
+        GrantDocumentKind.BANK,
+        GrantDocumentKind.POWER,
+        GrantDocumentKind.OTHER,
+    ),
+    GrantStepKind.REPORT: (
+        GrantDocumentKind.FORM,
+        GrantDocumentKind.ACTIVITY,
+        GrantDocumentKind.CONVENTION,
+        GrantDocumentKind.VOUCHERS,
+        GrantDocumentKind.ACCOUNTS,
+        GrantDocumentKind.AUDITOR,
+        GrantDocumentKind.STORY,
+        GrantDocumentKind.OTHER,
+    ),
+}
+MULTI_FILE_KINDS = (GrantDocumentKind.VOUCHERS, GrantDocumentKind.OTHER)
+"""For any other kind, a new file replaces the previous one."""
+
+
+class GrantFormQuestion(NamedTuple):
+    """Describe a form question. An ``is_lasting`` answer concerns the association and is carried over."""
+
+    key: str
+    label: str
+    is_long: bool = False
+    is_lasting: bool = False
+    is_needed: bool = True
+
+
+_SIGNER = GrantFormQuestion(
+    "signer", N_("Who signs, if not the legal representative"), is_lasting=True, is_needed=False
+)
+QUESTIONS = {
+    GrantStepKind.REQUEST: (
+        GrantFormQuestion("aims", N_("Aims of the action"), is_long=True),
+        GrantFormQuestion("description", N_("Description of the action"), is_long=True),
+        GrantFormQuestion("public", N_("For whom it is")),
+        GrantFormQuestion("territory", N_("Where it takes place")),
+        GrantFormQuestion("means", N_("Material and human means")),
+        GrantFormQuestion("indicators", N_("Indicators of success")),
+        GrantFormQuestion("contact", N_("Person in charge of the request"), is_lasting=True),
+        GrantFormQuestion("volunteers", N_("Number of volunteers"), is_lasting=True),
+        GrantFormQuestion("staff", N_("Number of employees"), is_lasting=True),
+        GrantFormQuestion("full_time", N_("Employees in full-time equivalents"), is_lasting=True),
+        GrantFormQuestion("network", N_("Network or federation"), is_lasting=True, is_needed=False),
+        GrantFormQuestion("approvals", N_("Approvals of the administration"), is_lasting=True, is_needed=False),
+        GrantFormQuestion("notice", N_("Members told of the republican contract"), is_lasting=True, is_needed=False),
+        _SIGNER,
+        GrantFormQuestion("request_form", N_("Version of the form"), is_lasting=True, is_needed=False),
+    ),
+    GrantStepKind.REPORT: (
+        GrantFormQuestion("reached", N_("Beneficiaries, by kind of public")),
+        GrantFormQuestion("places", N_("Dates and places")),
+        GrantFormQuestion("results", N_("Aims that were reached"), is_long=True),
+        GrantFormQuestion("remarks", N_("Remarks for the funder"), is_long=True, is_needed=False),
+        _SIGNER,
+        GrantFormQuestion("report_form", N_("Version of the form"), is_lasting=True, is_needed=False),
+    ),
+}
+STORY_KEY, GAP_KEY_PREFIX = "story", "gap:"
+"""Further keys of a grant's answers. An expense id follows the prefix."""
+REVIEWED_COST_KEY, PROPOSED = "story_read_at", "proposed"
+"""Key of the action's cost when the narrative was reviewed, and its value for an unedited draft."""
+_FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}
+
+
+def get_cerfa_number(step: GrantStepKind, on: date) -> str:
+    """Return the number of the Cerfa form in force on a date, as known in December 2026 (network.md 9)."""
+    return next(number for since, number in reversed(_FORMS[step]) if since <= on)
+
+
+ZERO = Decimal("0.00")
+AGREEMENT_THRESHOLD, AUDITOR_THRESHOLD, SALARIES_THRESHOLD, SALARIES_BUDGET_THRESHOLD, DE_MINIMIS_THRESHOLD = (
+    23_000,
+    153_000,
+    50_000,
+    150_000,
+    300_000,
+)
+"""In euros. Each rule applies strictly above its threshold (NET-13)."""
+_EUROS_PER_FRANC = Decimal("0.00838")
+_STAFF_POST_PATTERN = re.compile(r"(\d{1,3})\s*%(?:\D*(\d{1,2})\s*\w+)?")
+
+
+def convert_threshold(euros: int, currency: Currency) -> Decimal:
+    """Convert a threshold from euros to a currency; CFP francs use the fixed parity (domain.md 11)."""
+    return round_half_up(Decimal(euros) if currency == EUR else euros / _EUROS_PER_FRANC, currency)
+
+
+def split_expense(paid: Decimal, percents: Sequence[int], currency: Currency) -> list[Decimal]:
+    """Split an expense by percentages. Running totals are rounded, so that no cent is gained or lost."""
+    totals = [round_half_up(paid * sum(percents[:index]) / 100, currency) for index in range(len(percents) + 1)]
+    return [after - before for before, after in pairwise(totals)]
+
+
+def compute_overclaimed_amount(paid: Decimal, percents: Sequence[int], currency: Currency) -> Decimal:
+    """Return by how much the shares of an expense exceed the amount paid (NET-19)."""
+    return max(ZERO, sum(split_expense(paid, percents, currency), ZERO) - paid)
+
+
+def compute_funding_ceiling(
+    cost: Decimal, volunteering: Decimal, cap_percent: int | None, currency: Currency
+) -> Decimal:
+    """Return the most that a funder pays: its share of cost plus volunteering, at most the cost.
+
+    See TV-NET-05.
+    """
+    if cap_percent is None:
+        return cost
+    cap = ((cost + volunteering) * cap_percent / 100).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
+    return min(cost, cap) + ZERO
+
+
+def ratio(part: Decimal, whole: Decimal) -> Fraction | None:
+    """Return ``part / whole`` as a fraction, or None if ``whole`` is zero."""
+    return Fraction(part) / Fraction(whole) if whole else None
+
+
+def whole_percent(part: Decimal, whole: Decimal) -> int | None:
+    """Return a percentage rounded half up, as on the forms (NET-24); None if ``whole`` is zero."""
+    return None if (fraction := ratio(part, whole)) is None else int(fraction * 100 + Fraction(1, 2))
+
+
+def exceeds_budget_tolerance(planned: Decimal, actual: Decimal, gap_percent: int) -> bool:
+    """Return whether actual spending differs from the budget by more than ``gap_percent``."""
+    return abs(actual - planned) * 100 > planned * gap_percent
+
+
+def parse_full_time_equivalent(posts: str) -> Decimal | None:
+    """Compute full-time equivalents (ETPT) from text such as « 100 % + 80 % + 80 % 6 mois ».
+
+    Returns None for any other text (TV-NET-05).
+    """
+    matches = [_STAFF_POST_PATTERN.fullmatch(post.strip()) for post in posts.split("+")]
+    if not all(matches) or any(int(match[1]) > 100 or int(match[2] or 12) > 12 for match in matches if match):
+        return None
+    return round(sum((Decimal(match[1]) * int(match[2] or 12) for match in matches if match), ZERO) / 1200, 2)

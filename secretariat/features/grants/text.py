@@ -1,0 +1,392 @@
+"""Format the status, figures and warnings of grants."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import partial
+from typing import NamedTuple
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.money import EUR, Currency
+from secretariat.features.grants import rules as shares_and_funding_limits
+from secretariat.features.grants.rows import (
+    DossierDocumentRow,
+    GrantDeadline,
+    GrantDetail,
+    GrantDossier,
+    GrantRow,
+    GrantYearTotal,
+    YearActivitySummary,
+)
+from secretariat.features.grants.rules import (
+    NEAR_DAYS,
+    SPARE_DAYS,
+    DocumentReadiness,
+    GrantStatus,
+    GrantStepKind,
+    compute_assembly_delay,
+    compute_report_due_date,
+)
+
+_TASK_LABELS = {
+    GrantStepKind.REQUEST: N_("Send the request: {title}"),
+    GrantStepKind.DECISION: N_("Decision expected: {title}"),
+    GrantStepKind.CONVENTION: N_("Sign the convention: {title}"),
+    GrantStepKind.ADVANCE: N_("Payment expected: {title}"),
+    GrantStepKind.REPORT: N_("Render the financial account: {title}"),
+    GrantStepKind.BALANCE: N_("Payment expected: {title}"),
+}
+_CONVERTED_THRESHOLD_NOTE = N_("This is the threshold of mainland France, in francs: check that it holds here.")
+
+
+class GrantWarning(NamedTuple):
+    """Hold a warning about a grant; ``tone`` is ``bad``, ``warn``, ``info`` or ``neutral``."""
+
+    tone: str
+    text: str
+    detail: str = ""
+
+
+def format_grant_amount(amount: Decimal, currency: Currency) -> str:
+    """Format an amount, omitting zero cents: « 120 000 € »."""
+    text = locale_formatting.format_money(amount, currency)
+    return text if amount % 1 else text.replace(",00\xa0", "\xa0").replace(".00", "")
+
+
+def format_whole_percent(value: int | None) -> str:
+    """Format a whole percentage (« 72 % »), or a placeholder for None."""
+    return locale_formatting.NOTHING if value is None else locale_formatting.format_percent(Decimal(value) / 100)
+
+
+def format_grant_date(day: date, today: date) -> str:
+    """Format a date, omitting the current year: « 30 juin »."""
+    return locale_formatting.format_day_month(day) if day.year == today.year else locale_formatting.format_date(day)
+
+
+def format_grant_deadline(day: date, today: date) -> str:
+    """Format a due date as « no later than… », or « overdue since… » once it has passed."""
+    return (_("overdue since {day}") if day < today else _("no later than {day}")).format(
+        day=format_grant_date(day, today)
+    )
+
+
+def format_deadline_task(deadline: GrantDeadline) -> str:
+    """Format the task that is due at a grant deadline."""
+    return _(_TASK_LABELS[deadline.kind], title=deadline.grant.title)
+
+
+def format_grant_status(row: GrantRow) -> tuple[str, str]:
+    """Return (short status label, tone) for a grant."""
+    kind, today = row.current, row.today
+    if kind is None:
+        return (_("refused by the funder"), "neutral") if row.refusal else (_("settled in full"), "ok")
+    due = next((deadline for deadline in row.deadlines if deadline.kind is kind), None)
+    tone = "neutral" if due is None or due.days_left > NEAR_DAYS else "bad" if due.days_left < 0 else "warn"
+    if due is not None and row.standing is GrantStatus.TO_RENDER:
+        return format_grant_deadline(due.due_on, today), "bad" if due.days_left <= NEAR_DAYS else "warn"
+    if due is not None and kind is GrantStepKind.DECISION and due.days_left >= 0:
+        return _("decision in {month}", month=locale_formatting.format_month_year(due.due_on)), "neutral"
+    labels = {
+        GrantStepKind.REQUEST: _("request to finish"),
+        GrantStepKind.DECISION: _("decision awaited"),
+        GrantStepKind.CONVENTION: _("convention to sign"),
+        GrantStepKind.ADVANCE: _("advance awaited"),
+        GrantStepKind.REPORT: _("account in {month}", month=locale_formatting.format_month_year(row.report_due_on)),
+        GrantStepKind.BALANCE: _("last payment awaited"),
+    }
+    return labels[kind], "warn" if kind is GrantStepKind.CONVENTION and tone == "neutral" else tone
+
+
+def format_grant_subtitle(row: GrantRow) -> str:
+    """Format a grant's funder, amount and agreement on one line.
+
+    Example: « Région Arvenne · 120 000 € · convention 2026-118 du 12 mars 2026 ».
+    """
+    amount, signed_on = format_grant_amount(row.amount, row.currency), row.step(GrantStepKind.CONVENTION).done_on
+    parts = [row.funder, amount if row.granted else _("{amount} asked for", amount=amount)]
+    if row.granted and row.granted != row.asked:
+        parts[1] = _("{amount} of {asked} asked for", amount=amount, asked=format_grant_amount(row.asked, row.currency))
+    if signed_on is not None:
+        template = _("convention {reference} of {day}") if row.reference else _("convention of {day}")
+        parts.append(template.format(reference=row.reference, day=locale_formatting.format_date(signed_on)))
+    return " · ".join(parts)
+
+
+def format_funder_share(detail: GrantDetail) -> str:
+    """Format the share of the cost that the funder pays; empty if there is no cost.
+
+    Example: « Région Arvenne : 72 %, pour un plafond de 75 % ». It is not a full sentence because the French article of
+    a funder's name is unknown.
+    """
+    row = detail.row
+    if not detail.cost:
+        return ""
+    share = format_whole_percent(
+        shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
+    )
+    text = _("{funder}: {share}, for a ceiling of {cap}") if row.cap_percent else _("{funder}: {share} of the cost")
+    text = text.format(share=share, funder=row.funder, cap=format_whole_percent(row.cap_percent))
+    return (
+        _("{share} (on the forecast)", share=text) if detail.actual_cost and detail.cost != detail.actual_cost else text
+    )
+
+
+def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency) -> str:
+    """Format the difference between actual and planned cost: « −1 800 € · −20 % »."""
+    gap = actual - planned
+    plus, part = "+" * (gap > 0), shares_and_funding_limits.ratio(gap, planned)
+    return (
+        plus
+        + format_grant_amount(gap, currency)
+        + ("" if part is None else f" · {plus}{locale_formatting.format_percent(part)}")
+    )
+
+
+def format_report_deadline(detail: GrantDetail) -> str:
+    """Explain the financial report's due date and the time left after the vote on the accounts."""
+    row, vote = detail.row, detail.vote
+    is_custom_date = row.report_due_on != compute_report_due_date(row.closed_on)
+    reason = (
+        _("The day that the convention names.")
+        if is_custom_date
+        else _("Six months after the end of the financial year.")
+    )
+    if vote is None:
+        return reason + " " + _("No assembly has these accounts on its agenda yet.")
+    day, days_left = format_grant_date(vote.held_on, row.today), (row.report_due_on - vote.held_on).days
+    if vote.is_approved or days_left < 0:
+        vote_text = (
+            _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts are voted on {day}.")
+        )
+        return reason + " " + vote_text.format(day=day)
+    return (
+        reason
+        + " "
+        + ngettext(
+            "The accounts are voted on {day}: {count} day will be left.",
+            "The accounts are voted on {day}: {count} days will be left.",
+            days_left,
+            day=day,
+        )
+    )
+
+
+def format_deadline_calculation(row: GrantRow) -> tuple[str, ...]:
+    """Return lines that show how the financial report's deadline is computed, with the legal source."""
+    return (
+        _("End of the financial year: {day}.", day=locale_formatting.format_date(row.closed_on)),
+        _("Six months later: {day}.", day=locale_formatting.format_date(compute_report_due_date(row.closed_on))),
+        _(
+            "Accounts to be voted {count} days ahead: by {day}.",
+            count=SPARE_DAYS,
+            day=locale_formatting.format_date(row.report_due_on - timedelta(days=SPARE_DAYS)),
+        ),
+        _(
+            "Law 2000-321, article 10: with the activity report and the approved accounts, and before any new request "
+            "to the same funder."
+        ),
+    )
+
+
+def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
+    """Yield warnings about a grant's figures: double funding, exceeded ceiling, unrecorded payments."""
+    row, format_sum = detail.row, partial(format_grant_amount, currency=detail.row.currency)
+    if detail.claimed_twice:
+        lines = [
+            _(
+                "{label}: {amount} too much ({shares})",
+                label=cost.label,
+                amount=format_sum(cost.twice),
+                shares=", ".join(f"{share.action} {format_whole_percent(share.percent)}" for share in cost.shares),
+            )
+            for cost in detail.costs
+            if cost.twice
+        ]
+        if detail.funded_twice:
+            payers = [
+                f"{funding_row.funder} {format_sum(part)}"
+                for funding_row, part in ((row, row.funding), *detail.co_funding)
+            ]
+            lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=format_sum(detail.cost)))
+        yield GrantWarning(
+            "bad", _("{amount} are asked for twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
+        )
+    account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
+    if detail.over_ceiling and detail.uses_actual_cost:
+        yield _build_ceiling_warning(detail, "bad", _("{amount} would have to be given back"))
+    elif detail.over_ceiling:
+        yield _build_ceiling_warning(detail, "warn", _("{amount} over what the budget allows"))
+    if row.unrecorded_amount:
+        yield GrantWarning(
+            "warn",
+            _("{amount} that were granted are not noted as received", amount=format_sum(row.unrecorded_amount)),
+            _("The last payment came: note the advance, or correct the amount granted."),
+        )
+    if account.over_ceiling > detail.over_ceiling:
+        yield _build_ceiling_warning(account, "info", _("On what is paid so far, the ceiling is passed by {amount}"))
+
+
+def _build_ceiling_warning(detail: GrantDetail, tone: str, template: str) -> GrantWarning:
+    format_sum = partial(format_grant_amount, currency=detail.row.currency)
+    explanation = _(
+        "For a cost of {cost}, {funder} pays {most} at most.",
+        cost=format_sum(detail.cost),
+        funder=detail.row.funder,
+        most=format_sum(detail.ceiling),
+    )
+    return GrantWarning(tone, template.format(amount=format_sum(detail.over_ceiling)), explanation)
+
+
+def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
+    """Yield all warnings about a grant's figures and dates, the most serious first."""
+    row, vote, format_sum = detail.row, detail.vote, partial(format_grant_amount, currency=detail.row.currency)
+    if row.refusal:
+        yield GrantWarning("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
+        return
+    yield from iter_funding_warnings(detail)
+    if row.is_over:
+        return
+    is_report_pending = row.granted and not row.step(GrantStepKind.REPORT).done_on
+    if (
+        is_report_pending
+        and vote
+        and not vote.is_approved
+        and (late := compute_assembly_delay(vote.held_on, row.report_due_on))
+    ):
+        yield GrantWarning(
+            "warn",
+            ngettext(
+                "The assembly is {count} day too late: tell {funder}",
+                "The assembly is {count} days too late: tell {funder}",
+                late,
+                funder=row.funder,
+            ),
+        )
+    for other in detail.unreported if row.current is GrantStepKind.REQUEST else ():
+        yield GrantWarning(
+            "warn",
+            _("First render the account of “{title}”", title=other.title),
+            _("It is due before any new request to the same funder."),
+        )
+    currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
+    if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
+        threshold_text = format_sum(
+            shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
+        )
+        yield GrantWarning(
+            "warn",
+            _("Above {amount} a year from one funder, a written convention is needed", amount=threshold_text),
+            currency_note,
+        )
+    if detail.de_minimis > (
+        limit := shares_and_funding_limits.convert_threshold(
+            shares_and_funding_limits.DE_MINIMIS_THRESHOLD, row.currency
+        )
+    ):
+        yield GrantWarning(
+            "warn",
+            _(
+                "{amount} of de minimis aid over three years, where the ceiling is {most}",
+                amount=format_sum(detail.de_minimis),
+                most=format_sum(limit),
+            ),
+            currency_note,
+        )
+
+
+def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ...]:
+    """Return sentences on the grants received in a year and the legal duties that the total triggers."""
+    threshold_text = format_grant_amount(
+        shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, currency), currency
+    )
+    sentences = [
+        _("{amount} of subsidies in {year}", amount=format_grant_amount(year.received, currency), year=year.label)
+    ]
+    if year.needs_auditor:
+        sentences.append(_("Above {amount}, an auditor is needed.", amount=threshold_text))
+    if year.tells_salaries:
+        sentences.append(_("The accounts tell the pay of the three highest executives."))
+    if len(sentences) > 1 and currency != EUR:
+        sentences.append(_(_CONVERTED_THRESHOLD_NOTE))
+    if year.loose:
+        sentences.append(
+            _(
+                "Not counted: {amount} of grants at the bank, tied to no subsidy.",
+                amount=format_grant_amount(year.loose, currency),
+            )
+        )
+    return tuple(sentences)
+
+
+def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) -> str:
+    """Draft a narrative report from the year's activity and the action's cost, for the user to complete."""
+    row, sentences = detail.row, []
+    if activity.events:
+        sentences.append(
+            _(
+                "In {year}, the association brought {members} members together in {events} events: "
+                "{participations} participations.",
+                year=activity.label,
+                members=locale_formatting.format_number(activity.members),
+                events=locale_formatting.format_number(activity.events),
+                participations=locale_formatting.format_number(activity.participations),
+            )
+        )
+    if detail.actual_cost:
+        cost = _("The action cost {kept}, for {planned} planned.") if detail.planned else _("The action cost {kept}.")
+        sentences.append(
+            cost.format(
+                kept=format_grant_amount(detail.actual_cost, row.currency),
+                planned=format_grant_amount(detail.planned, row.currency),
+            )
+        )
+    return " ".join(sentences)
+
+
+_READINESS_LABELS = {
+    DocumentReadiness.TO_READ: N_("To read over"),
+    DocumentReadiness.TO_SIGN: N_("To sign"),
+    DocumentReadiness.MISSING: N_("To supply"),
+    DocumentReadiness.TO_FREEZE: N_("Report to freeze"),
+}
+
+
+def format_document_readiness(document: DossierDocumentRow) -> str:
+    """Format the status of a dossier document: « Prêt », « 7 à compléter », « À fournir »."""
+    match document.readiness:
+        case DocumentReadiness.READY:
+            return pgettext("paper of a dossier", "Ready")
+        case DocumentReadiness.AWAITED:
+            return pgettext("paper of a dossier", "Awaited")
+        case DocumentReadiness.TO_COMPLETE:
+            return _("{count} to complete", count=len(document.lacks))
+    return _(_READINESS_LABELS[document.readiness])
+
+
+def list_dossier_warnings(dossier: GrantDossier) -> list[GrantWarning]:
+    """List the warnings about a grant's figures as the dossier prints them.
+
+    A financial report always uses the amounts paid, whatever the date.
+    """
+    return list(iter_funding_warnings(replace(dossier.detail, printed_for=dossier.step)))
+
+
+def format_warning_line(warning: GrantWarning) -> str:
+    """Format a warning as a line of the dossier's « still to supply » list."""
+    return _(
+        "To check: {what} ({why})", what=warning.text, why="\u202f; ".join(warning.detail.splitlines()).rstrip(".")
+    )
+
+
+def format_pending_document_line(document: DossierDocumentRow) -> str:
+    """Format an unfinished document as a line of the dossier's « still to supply » list."""
+    return _(
+        "{title}: {state} ({why})",
+        title=document.title,
+        state=format_document_readiness(document).lower(),
+        why="\u202f; ".join(document.lacks) or document.detail,
+    )
