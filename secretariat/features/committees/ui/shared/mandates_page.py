@@ -258,6 +258,7 @@ class MandatesPage(MeetingSubview):
 
     def _show_editor(self, editor: RecordEditor) -> None:
         self._side.setCurrentWidget(editor)
+        self._parts.setVisible(self.width() >= _WIDE)  # First, or both together would widen a narrow window.
         self._side_card.show()
         self._lay_out()
 
