@@ -157,34 +157,31 @@ def _load_assembly_votes(session: Session, on: date) -> AssemblyVotes:
     return load_assembly_votes(session, on)
 
 
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.meetings.cli import assembly_proxies_and_decisions, meetings, resolutions_and_elections
+def _add_meeting_commands(commands: Any) -> None:
+    from secretariat.features.meetings.cli.meetings import add_commands
 
-    meetings.add_commands(commands)
-    assembly_proxies_and_decisions.add_commands(commands)
-    resolutions_and_elections.add_commands(commands)
+    add_commands(commands)
+
+
+def _add_assembly_commands(commands: Any) -> None:
+    from secretariat.features.meetings.cli.assembly_proxies_and_decisions import add_commands
+
+    add_commands(commands)
+
+
+def _add_vote_commands(commands: Any) -> None:
+    from secretariat.features.meetings.cli.resolutions_and_elections import add_commands
+
+    add_commands(commands)
 
 
 CLI_COMMANDS.add(
-    FEATURE,
-    CliCommands(
-        (
-            "meetings",
-            "convocations",
-            "attendance-sheet",
-            "minutes",
-            "roll",
-            "proxies",
-            "extract",
-            "register",
-            "decisions",
-            "resolutions",
-            "elections",
-        ),
-        _add_commands,
-    ),
-    order=40,
+    FEATURE, CliCommands(("meetings", "convocations", "attendance-sheet", "minutes"), _add_meeting_commands), order=40
 )
+CLI_COMMANDS.add(
+    FEATURE, CliCommands(("roll", "proxies", "extract", "register", "decisions"), _add_assembly_commands), order=40
+)
+CLI_COMMANDS.add(FEATURE, CliCommands(("resolutions", "elections"), _add_vote_commands), order=40)
 
 
 @DEMO_STEPS.implement(FEATURE, order=11)

@@ -8,7 +8,6 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.minutes.rules import multi_option_vote_text
 from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentences
 from secretariat.features.meetings.minutes.rules.election_text import (
     format_candidates_sentence,
@@ -17,6 +16,13 @@ from secretariat.features.meetings.minutes.rules.election_text import (
 )
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import CollegeFact, QuorumFact, ResolutionFact
+from secretariat.features.meetings.minutes.rules.multi_option_vote_text import (
+    build_proposal_blocks,
+    build_proposal_count_blocks,
+    format_majority_judgment_rule,
+    format_proposal_result,
+    format_stage_title,
+)
 from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, join_formatted_names
 from secretariat.features.meetings.minutes.rules.number_spelling import (
     format_resolution_ordinal,
@@ -57,7 +63,7 @@ def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = 
     title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
     blocks = [f"{level} {title}"]
     blocks += build_resolution_text_blocks(fact)
-    blocks += multi_option_vote_text.build_proposal_blocks(fact.stage.question)
+    blocks += build_proposal_blocks(fact.stage.question)
     if fact.election is not None and fact.election.candidates:
         blocks.append(format_candidates_sentence(fact.election))
     if fact.is_late:
@@ -74,15 +80,11 @@ def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = 
     if earlier:
         blocks += [format_voting_rule_sentence(fact), *earlier]
     if fact.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
-        opening = (
-            f"**{multi_option_vote_text.format_stage_title(fact.stage)}**."
-            if earlier
-            else format_voting_rule_sentence(fact)
-        )
+        opening = f"**{format_stage_title(fact.stage)}**." if earlier else format_voting_rule_sentence(fact)
         blocks.append(" ".join((opening, *_describe_voters(fact))))
         blocks += _describe_non_voters(fact)
         if fact.stage.tally_keys:
-            blocks += multi_option_vote_text.build_proposal_count_blocks(*fact.rounds[-1])
+            blocks += build_proposal_count_blocks(*fact.rounds[-1])
         else:
             blocks += [f"- {_format_college_result(college)}" for college in fact.colleges]
     blocks.append(format_resolution_result(fact, chair))
@@ -112,13 +114,13 @@ def _build_earlier_round_blocks(fact: ResolutionFact, chair: FormattedName | Non
     for stage, figures in fact.rounds[: fact.stage.number - 1]:
         votes = ngettext("One vote can be cast.", "{count} votes can be cast.", figures.votes_present)
         blocks += [
-            f"**{multi_option_vote_text.format_stage_title(stage)}**. {votes}",
-            *multi_option_vote_text.build_proposal_count_blocks(stage, figures),
+            f"**{format_stage_title(stage)}**. {votes}",
+            *build_proposal_count_blocks(stage, figures),
         ]
         blocks.append(
             _append_explanation(
                 figures.explanation,
-                multi_option_vote_text.format_proposal_result(stage, figures, format_chair_possessive(chair)),
+                format_proposal_result(stage, figures, format_chair_possessive(chair)),
             )
         )
     return blocks
@@ -131,7 +133,7 @@ def format_voting_rule_sentence(fact: ResolutionFact) -> str:
     is_remote_vote = fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS
     method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method])
     if fact.stage.voting_method is VotingMethod.MENTIONS:
-        return join_clauses((method, multi_option_vote_text.format_majority_judgment_rule(fact.stage.question)))
+        return join_clauses((method, format_majority_judgment_rule(fact.stage.question)))
     return join_clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
 
 
@@ -258,7 +260,7 @@ def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None =
     if formatter is not None and fact.stage.tally_keys:
         return _append_explanation(
             fact.explanation,
-            multi_option_vote_text.format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
+            format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
         )
     if fact.election is not None and fact.state is ResolutionState.ADOPTED:
         if fact.tally is None or fact.colleges or fact.verdict is not Verdict.REACHED or len(fact.election.elected) < 2:

@@ -21,8 +21,12 @@ from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, S
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.text import format_answer
-from secretariat.features.meetings.ui.statutes import attach_and_print_actions
 from secretariat.features.meetings.ui.statutes.amend_or_correct_footer import RuleChangeFooter, suggest_effective_date
+from secretariat.features.meetings.ui.statutes.attach_and_print_actions import (
+    attach_statutes,
+    open_statutes_page,
+    print_rules,
+)
 from secretariat.features.meetings.ui.statutes.question_card import SILENCE_KEY, QuestionCard
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog_layout import StatutesDialogBase
 from secretariat.features.meetings.ui.statutes.rule_effects_panel import format_assembly_caption
@@ -332,16 +336,16 @@ class StatutesDialog(StatutesDialogBase):
             )
 
     def attach_pdf(self) -> None:
-        attach_and_print_actions.attach_statutes(self._context, self, self._since, self.show_error)
+        attach_statutes(self._context, self, self._since, self.show_error)
 
     def open_pdf_page(self, page: int = 1) -> None:
         """Open the attached statutes, if any, at this page."""
         if self._text is not None:
-            attach_and_print_actions.open_statutes_page(self._context, self, self._text.file_name, page)
+            open_statutes_page(self._context, self, self._text.file_name, page)
 
     def print_rules(self) -> None:
         if self.interview is not None:
-            attach_and_print_actions.print_rules(self._context, self, self.interview)
+            print_rules(self._context, self, self.interview)
 
     def _open_other_rules(self) -> None:
         self.finished.connect(lambda _result: self._context.go_to(StatuteSettingsRoute()))
