@@ -12,7 +12,7 @@ from secretariat.core.clock import Clock
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.store import Store
-from secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log import record_latest_fingerprint
+from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 
 if TYPE_CHECKING:

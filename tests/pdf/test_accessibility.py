@@ -10,12 +10,7 @@ from xml.etree import ElementTree
 import pypdf
 import pytest
 
-from secretariat.features.committees.documents.officers_list_pdf import (
-    OfficersList,
-    OfficersSection,
-    PdfColumn,
-    write_officers,
-)
+from secretariat.features.committees.documents import OfficersList, OfficersSection, PdfColumn, write_officers
 from secretariat.features.meetings.pdf.convocation import write_convocations
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels

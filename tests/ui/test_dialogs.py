@@ -46,11 +46,10 @@ from secretariat.features.mail.ui.shared.message_dialogs import (
 from secretariat.features.meetings.minute_book.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.prefecture_pack_dialog import PrefecturePackDialog
-from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
-from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
-from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
 from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog

@@ -35,18 +35,16 @@ import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.grants.ui.forms
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
-import secretariat.features.meetings.ui.decision_follow_up_forms
+import secretariat.features.meetings.ui.decisions_view
 import secretariat.features.meetings.ui.election_setup_dialog
-import secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions
+import secretariat.features.meetings.ui.live_meeting.actions
+import secretariat.features.meetings.ui.live_meeting.current_item_pane
 import secretariat.features.meetings.ui.live_meeting.election_view
-import secretariat.features.meetings.ui.live_meeting.new_resolution_editor
 import secretariat.features.meetings.ui.live_meeting.proxies_view
-import secretariat.features.meetings.ui.live_meeting.vote_actions
 import secretariat.features.meetings.ui.meeting_actions
-import secretariat.features.meetings.ui.meeting_and_agenda_forms
+import secretariat.features.meetings.ui.meeting_forms
 import secretariat.features.meetings.ui.minutes.fact_actions
 import secretariat.features.meetings.ui.minutes.fact_dialogs
-import secretariat.features.meetings.ui.minutes.vote_count_corrections
 import secretariat.features.meetings.ui.minutes.vote_dialogs
 import secretariat.features.meetings.ui.resolution_editor
 import secretariat.features.member_directory.ui.contact_dialog
@@ -461,7 +459,7 @@ EDITORS = (
         opener=edit_scale,
     ),
     Edited(
-        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_forms,
         tab="meetings",
         kind=Meeting,
         typed="room",
@@ -469,7 +467,7 @@ EDITORS = (
         opener=edit_meeting,
     ),
     Edited(
-        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_forms,
         tab="meetings",
         kind=MeetingAgendaItem,
         typed="title",
@@ -477,7 +475,7 @@ EDITORS = (
         opener=edit_item,
     ),
     Edited(
-        form_source=secretariat.features.meetings.ui.meeting_and_agenda_forms,
+        form_source=secretariat.features.meetings.ui.meeting_forms,
         tab="meetings",
         kind=MeetingDocument,
         typed="title",
@@ -502,7 +500,7 @@ EDITORS = (
         letter="1",
     ),
     Edited(
-        form_source=secretariat.features.meetings.ui.decision_follow_up_forms,
+        form_source=secretariat.features.meetings.ui.decisions_view,
         tab="meetings",
         kind=MeetingDecision,
         typed="text",
@@ -918,8 +916,8 @@ BLIND = {
     RecordExternalConvocation,
     (secretariat.features.tasks.ui.shared.note_composer, SaveTask),
     (secretariat.features.meetings.ui.election_setup_dialog, SaveCandidate),
-    (secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
-    (secretariat.features.meetings.ui.live_meeting.new_resolution_editor, SaveResolution),
+    (secretariat.features.meetings.ui.live_meeting.actions, TakeNote),
+    (secretariat.features.meetings.ui.live_meeting.current_item_pane, SaveResolution),
     (secretariat.features.member_directory.ui.filter_controller_and_dialog, SaveList),
     (secretariat.features.privacy.ui.data_requests, SaveDataRequest),
     # A step, judged by what stands then.
@@ -949,7 +947,7 @@ BLIND = {
     RecordTicketPayment,
     RecordPayment,
     SaveHalfDay,
-    (secretariat.features.meetings.ui.live_meeting.vote_actions, RecordCounts),
+    (secretariat.features.meetings.ui.live_meeting.actions, RecordCounts),
     # Sends only what was typed or chosen.
     AnswerQuestion,
     BulkChange,
@@ -970,7 +968,7 @@ BLIND = {
     CorrectMovement,
     CorrectPause,
     CorrectVote,
-    (secretariat.features.meetings.ui.minutes.vote_count_corrections, RecordRound),
+    (secretariat.features.meetings.ui.minutes.vote_dialogs, RecordRound),
     (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
     # Records nothing.
     ParticipantFile,

@@ -24,7 +24,7 @@ from PySide6.QtWidgets import (
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
-import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
+import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError
@@ -36,7 +36,7 @@ from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSumma
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
-from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
+from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog

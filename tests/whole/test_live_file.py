@@ -33,14 +33,14 @@ import secretariat.features.association.default_letter_texts
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
 import secretariat.features.dues.service.letters
-import secretariat.features.evoting.files
+import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service
 import secretariat.features.grants.ui.dossier_dialog
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
-import secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log
+import secretariat.features.meetings.minute_book.queries
 import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.member_directory.ui.note_and_attachment_actions
@@ -108,7 +108,7 @@ OPENERS = {
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.features.meetings.minute_book.queries.workstation_fingerprint_log: "the fingerprint log",
+    secretariat.features.meetings.minute_book.queries: "the fingerprint log",
     secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",
@@ -121,7 +121,7 @@ OPENERS = {
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.features.grants.service: "a new file, made by replacing",
-    secretariat.features.evoting.files: "a new file of voters, put in its place when it is whole",
+    secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",

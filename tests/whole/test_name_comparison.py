@@ -12,7 +12,7 @@ import secretariat.core.text_normalization
 import secretariat.features.bank.cli
 import secretariat.features.dues.cli.scales_and_headcounts
 import secretariat.features.events.rules.participant_import.table_parser
-import secretariat.features.evoting.rules.voter_matching
+import secretariat.features.evoting.rules.import_context
 import secretariat.features.member_directory.cli.lists_and_filters
 import secretariat.features.member_directory.ui.import_column_mapping
 import secretariat.features.members.importing.apply_import
@@ -35,7 +35,7 @@ from secretariat.core.text_normalization import (
     split_words,
 )
 from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
-from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_name
+from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_name
 from secretariat.features.tasks.rules import find_colleague
 from tests.helpers.discovery import (
     read_sources,
@@ -67,7 +67,7 @@ ALLOWED = {
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_directory.ui.import_column_mapping: 1,
     secretariat.features.members.importing.member_builder: 1,  # words that stand in the place of a name
-    secretariat.features.evoting.rules.voter_matching: 1,  # an exact name, or the user is asked
+    secretariat.features.evoting.rules.import_context: 1,  # an exact name, or the user is asked
 }
 
 

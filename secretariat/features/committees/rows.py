@@ -8,8 +8,13 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
+from secretariat.features.committees.rules import (
+    CommitteeKind,
+    DeclarationDeadline,
+    MandateFunction,
+    MandateOrigin,
+    SignaturePower,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -80,7 +80,7 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.evoting.rules.ballot_parsing_and_validity import BallotStatus, format_ballot_status
     from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
     from secretariat.features.meetings.voting.rules.enums import VoteChannel
-    from secretariat.features.meetings.voting.text.imported_ballots import format_turnout
+    from secretariat.features.meetings.voting.text import format_turnout
     from secretariat.formats.sandboxed_readers import open_votes
 
     files = tuple(open_votes(Path(name)) for name in arguments.files)

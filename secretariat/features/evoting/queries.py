@@ -18,8 +18,8 @@ from secretariat.features.evoting.rules.import_context import (
     Poll,
     VoteImportContext,
     VoterContact,
+    VoterLookup,
 )
-from secretariat.features.evoting.rules.voter_matching import VoterLookup
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail

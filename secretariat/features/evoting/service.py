@@ -1,29 +1,39 @@
-"""Import online or postal votes in one action, before, during or after the meeting (AG-31)."""
+"""Export the list of voters, and import online or postal votes before, during or after the meeting (AG-31)."""
 
 from __future__ import annotations
 
+import csv
+import io
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from random import SystemRandom
 from zoneinfo import ZoneInfo
 
+from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.evoting.files import build_archived_vote_file, write_voters
 from secretariat.features.evoting.queries import load_vote_import_context
-from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
 from secretariat.features.evoting.rules.import_preview import (
     VoteImportBlocker,
     VoteImportPreview,
     build_tie_key,
+    may_store_original_file,
     preview_vote_import,
 )
-from secretariat.features.evoting.rules.voter_list_export import VotingTool, build_invited_voters
+from secretariat.features.evoting.rules.totals import BallotBox
+from secretariat.features.evoting.rules.voter_list_export import (
+    InvitedVoter,
+    VotingTool,
+    build_invited_voters,
+    build_voters_table,
+    format_voter_list,
+)
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
@@ -43,10 +53,7 @@ from secretariat.features.meetings.voting.models import (
 )
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
-from secretariat.features.meetings.voting.queries.advance_votes_needing_ruling import (
-    build_ruling_key,
-    compute_text_digest,
-)
+from secretariat.features.meetings.voting.queries.imported_ballots import build_ruling_key, compute_text_digest
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -55,7 +62,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     VotingNotAllowedError,
     check_quorum_reached,
 )
-from secretariat.features.meetings.voting.service.election_closing import end_election
+from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.election_rounds import RoundActions
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
@@ -67,7 +74,50 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     ResolutionVotingActions,
     check_resolution_votable,
 )
-from secretariat.features.meetings.voting.text.imported_ballots import format_late_count_note
+from secretariat.features.meetings.voting.text import format_late_count_note
+from secretariat.formats.table_writer import escape_csv_cell, write_table
+
+
+def write_voters(target: Path, tool: VotingTool, rows: Sequence[InvitedVoter]) -> int:
+    """Write the voter list for an e-voting tool and return the number of lines.
+
+    Raises an error for an unknown file extension or a failed write.
+    """
+    headers, lines = build_voters_table(tool, rows)
+    if tool is VotingTool.TABLE:
+        write_table(target, headers, lines, title=_("Electors"))
+    else:
+        with write_atomically(target) as partial:
+            partial.write_bytes(format_voter_list(tool, rows).encode())
+    return len(lines)
+
+
+def build_archived_vote_file(preview: VoteImportPreview, context: VoteImportContext) -> tuple[str, bytes]:
+    """Return the (name, content) to archive for a vote import: the file, or a list that protects secrecy.
+
+    The list is in roll order, without times, and shows choices only for non-secret for-or-against votes.
+    """
+    file = preview.table or preview.result
+    assert file is not None
+    if may_store_original_file(preview, context):
+        return file.name, file.content
+    boxes, text = preview.boxes_to_record, io.StringIO()
+    writer = csv.writer(text, delimiter=";")
+    names = [escape_csv_cell(box.poll.name) for box in boxes]
+    writer.writerow([_("Number"), _("Name"), _("Votes"), _("Votes cast by"), *names])
+    for party_id, elector in context.electors.items():
+        if caster_id := next((box.voters[party_id] for box in boxes if party_id in box.voters), None):
+            cells = [
+                _(box.choices[party_id].label) if party_id in box.choices else _("Took part") * (party_id in box.voters)
+                for box in boxes
+            ]
+            writer.writerow(
+                map(
+                    escape_csv_cell,
+                    (elector.number, elector.name, str(elector.votes), context.electors[caster_id].name, *cells),
+                )
+            )
+    return _("voters of {name}.csv", name=Path(file.name).stem), text.getvalue().encode("utf-8-sig")
 
 
 class VoteFileRejectedError(UserError):

@@ -21,7 +21,7 @@ from secretariat.core.routes import (
 )
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
+from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep

@@ -109,9 +109,7 @@ def _before_commit(unit: WriteUnit) -> None:
 
 @COMMIT_VALIDATORS.implement(FEATURE)
 def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.meetings.voting.commit_hooks.vote_reopening_undo_guard import (
-        check_undo_does_not_reopen_vote,
-    )
+    from secretariat.features.meetings.voting.commit_hooks import check_undo_does_not_reopen_vote
 
     check_undo_does_not_reopen_vote(unit)
 
@@ -129,14 +127,14 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
-    from secretariat.features.meetings.minute_book.service.sign_and_seal import KEEP_SEAL, reject_unsealing
+    from secretariat.features.meetings.minute_book.service import KEEP_SEAL, reject_unsealing
 
     return {KEEP_SEAL: reject_unsealing}
 
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.meetings.minute_book.service.undo_guard import check_replay_allowed
+    from secretariat.features.meetings.minute_book.service import check_replay_allowed
     from secretariat.features.meetings.voting.vote_times import check_replay_preserves_votes
 
     check_replay_allowed(unit, changes)
@@ -386,7 +384,7 @@ def _load_assembly_dates(session: Session, since: date) -> list[date]:
 
 @COMMITTEE_WARNINGS.implement(FEATURE)
 def _iter_absence_warnings(session: Session, on: date) -> Iterator[tuple[int, CommitteeWarning]]:
-    from secretariat.features.meetings.queries.unexcused_absence_limit import iter_committee_warnings
+    from secretariat.features.meetings.queries.attendance import iter_committee_warnings
 
     return iter_committee_warnings(session, on)
 

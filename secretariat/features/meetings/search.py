@@ -30,7 +30,7 @@ from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minute_book.models import SignedDocument
 from secretariat.features.meetings.minute_book.rules import SealKind
-from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_rendered_minutes
+from secretariat.features.meetings.minutes.queries import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState

@@ -23,8 +23,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
-from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc

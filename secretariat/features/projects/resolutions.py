@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.queries import find_recusal
 from secretariat.features.meetings.voting.rules.enums import ResolutionState

@@ -30,7 +30,7 @@ from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries import load_agenda_records
-from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.service import add_meeting
 from secretariat.features.meetings.service.agenda_and_documents import (

@@ -15,10 +15,10 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteeWarningKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.features.committees.service import NotCoOptedError
-from secretariat.features.committees.service.mandate_validation import (
+from secretariat.features.committees.service import (
     CoOptionForbiddenError,
     InvalidPredecessorError,
+    NotCoOptedError,
     SeatLimitExceededError,
 )
 from secretariat.features.events.commands import CreateEvent

@@ -11,8 +11,12 @@ from secretariat.core.errors import ValidationError
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.committees.service import CommitteeInUseError, CommitteeNameTakenError, MandateDateOrderError
-from secretariat.features.committees.service.mandate_validation import OverlappingMandateError
+from secretariat.features.committees.service import (
+    CommitteeInUseError,
+    CommitteeNameTakenError,
+    MandateDateOrderError,
+    OverlappingMandateError,
+)
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import PartyKind
 from tests.helpers.tables import assert_undoable

@@ -9,15 +9,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import Territory
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import (
+from secretariat.features.committees.rules import (
+    CommitteeKind,
+    MandateFunction,
     MandateTerm,
     compute_declaration_deadline,
     compute_planned_end,
     compute_renewal_lots,
     count_successive_terms,
+    format_mandate_title,
 )
-from secretariat.features.committees.rules.officer_titles import format_mandate_title
 from secretariat.features.volunteering.rules import parse_duration_minutes
 
 

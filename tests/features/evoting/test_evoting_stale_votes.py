@@ -11,10 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change
-from secretariat.features.meetings.documents.candidacy_advance_voting_paragraphs import (
-    format_advance_voting_paragraphs,
-    format_candidacy_paragraphs,
-)
+from secretariat.features.meetings.documents import format_advance_voting_paragraphs, format_candidacy_paragraphs
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteProcedure

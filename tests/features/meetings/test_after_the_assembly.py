@@ -18,8 +18,8 @@ from secretariat.features.association.models import StatuteText
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.minute_book.service import SignatureUndoError
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
-from secretariat.features.meetings.minute_book.service.undo_guard import SignatureUndoError
 from secretariat.features.meetings.minutes.commands import CorrectVote, RecordExternalConvocation
 from secretariat.features.meetings.rules import MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject

@@ -15,15 +15,14 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
-from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError
-from secretariat.features.meetings.service.minutes_lock import MeetingSealedError
+from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError, MeetingSealedError
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
-from secretariat.features.meetings.voting.service.election_closing import SeatNotAllowedError
+from secretariat.features.meetings.voting.service.election_results import SeatNotAllowedError
 from secretariat.features.meetings.voting.text import format_round_explanation
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.meetings_sample import HELD_ON

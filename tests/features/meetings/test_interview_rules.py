@@ -21,7 +21,7 @@ from secretariat.features.meetings.rules import (
     compute_roll_reference_date,
 )
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rules.answers_from_saved_rules import build_answer
+from secretariat.features.meetings.statutes.rules import build_answer
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, QUESTIONS_BY_KEY
 from secretariat.features.meetings.text import explain_sending_deadline, format_sending_deadline

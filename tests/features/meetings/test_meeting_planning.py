@@ -23,8 +23,7 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument,
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
-from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
-from secretariat.features.meetings.planning.rules.default_agendas import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, PlanningStep
 from secretariat.features.meetings.planning.service import (
     NoSecondMeetingError,
     NoSuggestionError,

@@ -16,7 +16,7 @@ from secretariat.features.meetings.documents.minutes_and_attendance_sheet import
 from secretariat.features.meetings.pdf.minutes import write_minutes
 from secretariat.features.meetings.rules import AttendanceStatus, MinutesState
 from secretariat.features.meetings.service import MeetingStateError
-from secretariat.features.meetings.service.minutes_lock import MinutesLockedError
+from secretariat.features.meetings.service.base_and_state_checks import MinutesLockedError
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare

@@ -22,12 +22,12 @@ from secretariat.features.meetings.minute_book.service import (
     MeetingNotHeldError,
     MinutesIncompleteError,
     MinutesStateError,
+    SealUndoError,
 )
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
-from secretariat.features.meetings.minute_book.service.undo_guard import SealUndoError
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.service.minutes_lock import MeetingSealedError, MinutesLockedError
+from secretariat.features.meetings.service.base_and_state_checks import MeetingSealedError, MinutesLockedError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import seal_in_legacy_format, seal_minutes, sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts

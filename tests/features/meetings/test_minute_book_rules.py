@@ -10,20 +10,18 @@ from hypothesis import strategies as st
 
 from secretariat.features.meetings.minute_book.rules import (
     ChainLink,
-    SealKind,
-    compute_chain_fingerprint,
-    find_first_broken_link,
-    next_minutes_state,
-    to_canonical_json,
-)
-from secretariat.features.meetings.minute_book.rules.amended_articles import parse_article_numbers
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import (
     FingerprintEvidence,
     NoFingerprintError,
+    SealKind,
+    compute_chain_fingerprint,
     extract_fingerprints,
+    find_first_broken_link,
     format_fingerprint_citation,
     format_fingerprint_footer,
+    next_minutes_state,
+    parse_article_numbers,
     parse_typed_fingerprint,
+    to_canonical_json,
 )
 from secretariat.features.meetings.rules import MinutesState
 

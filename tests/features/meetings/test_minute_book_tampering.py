@@ -23,8 +23,12 @@ from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.queries import find_last_seal
-from secretariat.features.meetings.minute_book.rules import SealKind, compute_chain_fingerprint, to_canonical_json
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import NoFingerprintError
+from secretariat.features.meetings.minute_book.rules import (
+    NoFingerprintError,
+    SealKind,
+    compute_chain_fingerprint,
+    to_canonical_json,
+)
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import UnreadableFileError

@@ -30,7 +30,7 @@ from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import sp
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references, sync_fact_references
 from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.minutes_lock import MinutesLockedError
+from secretariat.features.meetings.service.base_and_state_checks import MinutesLockedError
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

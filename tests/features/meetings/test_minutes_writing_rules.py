@@ -11,9 +11,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
-from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    format_movement_sentence,
+    format_quorum_numbers,
+    format_quorum_rule_sentence,
+)
 from secretariat.features.meetings.minutes.rules.completeness_checks import find_missing_content
-from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     CandidateFact,
@@ -25,20 +28,18 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import (
+from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     FormattedName,
     build_formatted_name,
-    prefix_with_of,
-)
-from secretariat.features.meetings.minutes.rules.number_spelling import (
     format_resolution_ordinal,
+    prefix_with_of,
     spell_day_and_month,
     spell_number,
     spell_time,
     spell_year,
 )
-from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
-from secretariat.features.meetings.minutes.rules.resolution_text import (
+from secretariat.features.meetings.minutes.rules.vote_text import (
+    build_election_blocks,
     build_resolution_blocks,
     format_resolution_result,
 )

@@ -8,8 +8,7 @@ from fractions import Fraction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.features.meetings.rules import Reason, build_electoral_roll
-from secretariat.features.meetings.rules.hostile_takeover_warnings import find_takeover_warnings
+from secretariat.features.meetings.rules import Reason, build_electoral_roll, find_takeover_warnings
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 

@@ -23,7 +23,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     NotAVoterError,
     VoteStateError,
 )
-from secretariat.features.meetings.voting.service.election_closing import (
+from secretariat.features.meetings.voting.service.election_results import (
     CandidatePersonRequiredError,
     SeatNotAllowedError,
 )

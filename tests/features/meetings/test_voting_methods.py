@@ -16,12 +16,12 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind, Resol
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import NotOnBallotError, VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
+from secretariat.features.meetings.voting.service.election_results import InvalidSlateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
     UnsettledTieError,
     VoteCountMismatchError,
 )
-from secretariat.features.meetings.voting.service.slate_vote import InvalidSlateError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.features.meetings.voting.service.voting_method_and_ties import TieSettlementError
 from tests.helpers.pdf.pdf_samples import texts

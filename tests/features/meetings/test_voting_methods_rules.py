@@ -32,7 +32,7 @@ from secretariat.features.meetings.voting.rules.resolution_question_types import
     VoteStage,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, ProposalRanking, VoteDecision
-from secretariat.features.meetings.voting.text.multi_option_vote_results import (
+from secretariat.features.meetings.voting.text import (
     explain_majority_judgment,
     format_belenios_ranking,
     format_outcome_title,

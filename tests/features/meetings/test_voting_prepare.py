@@ -15,7 +15,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.models import MeetingAgendaItem
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
-from secretariat.features.meetings.planning.rules.default_agendas import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution

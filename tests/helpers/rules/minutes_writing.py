@@ -13,7 +13,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     QuorumFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
+from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName, build_formatted_name
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.members.rules import Channel

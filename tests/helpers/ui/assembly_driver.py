@@ -27,9 +27,9 @@ from secretariat.features.mail.ui.shared import composer_page as composer_sendin
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
+from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
-from secretariat.features.meetings.ui.statutes.fill_in_blanks_editor import BlankField
+from secretariat.features.meetings.ui.statutes.question_card import BlankField
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
 from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
 from secretariat.ui.shell.app import make_window

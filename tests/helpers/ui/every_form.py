@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton,
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
-import secretariat.features.meetings.ui.sign_approve_erratum_dialogs
+import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import (
@@ -62,17 +62,20 @@ from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import MeetingState, MinutesState
-from secretariat.features.meetings.ui.decision_follow_up_forms import DecisionEditor
+from secretariat.features.meetings.ui.decisions_view import DecisionEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.live_meeting.new_resolution_editor import NewResolutionEditor
+from secretariat.features.meetings.ui.live_meeting.current_item_pane import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingForm
+from secretariat.features.meetings.ui.meeting_forms import (
+    AgendaItemEditor,
+    DocumentTitleEditor,
+    MeetingForm,
+    SecondMeetingDialog,
+)
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
-from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
-from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
+from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor, VotingMethodEditor
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
-from secretariat.features.meetings.ui.voting_method_form import VotingMethodEditor
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules import enums as question_enums
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
@@ -483,15 +486,15 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (
-            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.minutes.signing._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.SIGNED)),
         ),
         (
-            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.minutes.signing._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.APPROVED)),
         ),
         (
-            secretariat.features.meetings.ui.sign_approve_erratum_dialogs._StepDialog,
+            secretariat.features.meetings.ui.minutes.signing._StepDialog,
             minutes("CA-02", lambda course: course.add_erratum()),
         ),
     ],

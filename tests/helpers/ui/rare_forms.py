@@ -35,7 +35,7 @@ from secretariat.features.grants.ui.forms import (
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form
-from secretariat.features.meetings.ui.decision_follow_up_forms import OutcomeEditor
+from secretariat.features.meetings.ui.decisions_view import OutcomeEditor
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
     open_readmission_dialog,

@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
+from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
 
 Dialog = TypeVar("Dialog", bound=QWidget)
 

@@ -16,11 +16,11 @@ from secretariat.features.committees.rows import CommitteePersonChoice, Committe
 from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
     do_periods_overlap,
+    format_mandate_title,
     get_mandate_end,
     is_mandate_active,
     select_in_office,
 )
-from secretariat.features.committees.rules.officer_titles import format_mandate_title
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.rules import PartyKind
 

@@ -24,8 +24,8 @@ from secretariat.features.committees.rules import (
     CommitteeKind,
     MandateFunction,
     SignaturePower,
+    compute_declaration_deadline,
 )
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
 from secretariat.features.members.models import Party
 
 # Older changes are only history: they were declared at the time, or never will be.

@@ -23,8 +23,8 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     MandateOrigin,
     SignaturePower,
+    format_mandate_title,
 )
-from secretariat.features.committees.rules.officer_titles import format_mandate_title
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button

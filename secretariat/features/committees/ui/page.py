@@ -27,8 +27,8 @@ from secretariat.features.committees.rules import (
     SIGNATURE_LABELS,
     CommitteeKind,
     MandateOrigin,
+    compute_renewal_lots,
 )
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_renewal_lots
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.context import UiContext

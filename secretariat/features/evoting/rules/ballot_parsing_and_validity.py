@@ -23,8 +23,8 @@ from secretariat.features.evoting.rules.poll_and_answer_matching import (
     build_topic_title,
     list_poll_targets,
     match_poll_title,
+    parse_vote_timestamps,
 )
-from secretariat.features.evoting.rules.timestamp_parsing import parse_vote_timestamps
 from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot

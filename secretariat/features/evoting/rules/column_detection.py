@@ -21,8 +21,8 @@ from secretariat.features.evoting.rules.poll_and_answer_matching import (
     normalize_phrase,
     parse_tick,
     parse_vote_choice,
+    starts_with_date,
 )
-from secretariat.features.evoting.rules.timestamp_parsing import starts_with_date
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile
 

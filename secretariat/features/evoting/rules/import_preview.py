@@ -12,13 +12,6 @@ from datetime import datetime, time
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_long_date
-from secretariat.features.evoting.rules.anonymous_totals_parsing import (
-    AnswerTotal,
-    find_totals_mismatch,
-    map_totals_to_polls,
-    parse_result_totals,
-    parse_table_totals,
-)
 from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -28,7 +21,6 @@ from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     group_givers_by_holder,
     parse_ballot_lines,
 )
-from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox, add_voter_to_box, build_ballot_box
 from secretariat.features.evoting.rules.column_detection import (
     IDENTITY_ROLES,
     VoteColumnMapping,
@@ -37,6 +29,16 @@ from secretariat.features.evoting.rules.column_detection import (
 )
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
 from secretariat.features.evoting.rules.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
+from secretariat.features.evoting.rules.totals import (
+    AnswerTotal,
+    BallotBox,
+    add_voter_to_box,
+    build_ballot_box,
+    find_totals_mismatch,
+    map_totals_to_polls,
+    parse_result_totals,
+    parse_table_totals,
+)
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome

@@ -22,8 +22,8 @@ from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, 
 from secretariat.features.evoting.rules.import_preview import CHANNEL_NOT_ALLOWED_MESSAGES, may_store_original_file
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
-from secretariat.features.evoting.ui import vote_import_text as evoting_text
-from secretariat.features.evoting.ui.import_banner import format_earlier_import
+from secretariat.features.evoting.ui import import_preview as evoting_text
+from secretariat.features.evoting.ui.import_preview import format_earlier_import
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
 from secretariat.features.evoting.ui.voter_export_view import VoterExportView
 from secretariat.features.meetings.text import format_vote_count

@@ -10,14 +10,13 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.evoting.rules.anonymous_totals_parsing import compute_remaining_votes, find_totals_mismatch
-from secretariat.features.evoting.rules.ballot_tallies_per_poll import BallotBox
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview, count_expected_votes
-from secretariat.features.evoting.ui.import_preview_cards import build_poll_title_label, may_show_result
+from secretariat.features.evoting.rules.totals import BallotBox, compute_remaining_votes, find_totals_mismatch
+from secretariat.features.evoting.ui.import_preview import build_poll_title_label, may_show_result
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import BALLOT_COUNT_KEY, BLANK, NULL
-from secretariat.features.meetings.voting.text.imported_ballots import format_turnout
+from secretariat.features.meetings.voting.text import format_turnout
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (

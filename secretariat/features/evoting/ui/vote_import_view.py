@@ -28,14 +28,12 @@ from secretariat.features.evoting.rules.import_preview import (
     is_result_mapping_key,
     preview_vote_import,
 )
-from secretariat.features.evoting.ui import vote_import_text as evoting_text
-from secretariat.features.evoting.ui.import_banner import VoteImportBanner
-from secretariat.features.evoting.ui.import_preview_cards import EvotingQuorumCard, MinutesCard, ResultCard
+from secretariat.features.evoting.ui import import_preview as evoting_text
+from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, MinutesCard, ResultCard, VoteImportBanner
+from secretariat.features.evoting.ui.mapping import BallotLinesTable, MappingPromptBar, VoterPromptBar
 from secretariat.features.evoting.ui.totals_form import VoteTotalsCard
 from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
-from secretariat.features.evoting.ui.vote_file_mapping_table import BallotLinesTable
-from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPromptBar, VoterPromptBar
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.formats.table_types import VoteFile

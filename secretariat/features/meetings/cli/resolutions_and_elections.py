@@ -14,10 +14,7 @@ from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
 from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS
-from secretariat.features.meetings.voting.text.multi_option_vote_results import (
-    format_short_outcome,
-    format_voting_method,
-)
+from secretariat.features.meetings.voting.text import format_short_outcome, format_voting_method
 
 
 def add_commands(commands: Any) -> None:

@@ -10,7 +10,14 @@ from functools import cached_property
 from typing import Any
 
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
+from secretariat.core.locale_formatting import (
+    NO_BREAK,
+    format_date,
+    format_fraction,
+    format_list,
+    format_long_date,
+    format_time,
+)
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.core.text_normalization import capitalise_first
@@ -22,10 +29,6 @@ from secretariat.features.mail.text.merge_fields import (
     build_recipient_values,
 )
 from secretariat.features.mail.text.template_engine import compile_template
-from secretariat.features.meetings.documents.candidacy_advance_voting_paragraphs import (
-    format_advance_voting_paragraphs,
-    format_candidacy_paragraphs,
-)
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
 from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
 from secretariat.features.meetings.rules import AssemblyPart, DocumentState, compute_proxy_due_date
@@ -48,6 +51,46 @@ from secretariat.features.meetings.text.letter_templates import CONVOCATION, PRO
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
+
+
+def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
+    """Return the written call for candidates, or else a paragraph per election with its candidates.
+
+    To save a page per letter, a written call is followed by only one short line per election, and by none if there is a
+    single election.
+    """
+    paragraphs = [part.strip() for part in draft.meeting.candidacy_text.split("\n") if part.strip()]
+    is_written = bool(paragraphs)
+    for election in () if is_written and len(draft.elections) == 1 else draft.elections:
+        seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
+        text = _("{title}: {seats}.", title=election.title, seats=seats)
+        if election.candidates and not is_written:
+            text += " " + ngettext(
+                "Candidacy received by {date}: {names}.",
+                "Candidacies received by {date}: {names}.",
+                len(election.candidates),
+                date=format_date(draft.issued_on),
+                names=format_list(election.candidates),
+            )
+        paragraphs.append(text)
+    return tuple(paragraphs)
+
+
+def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
+    """Explain online and postal voting; return an empty tuple if the statutes allow neither."""
+    methods = {"electronic_vote_allowed": _("online"), "postal_vote_allowed": _("by correspondence")}
+    methods = {name: method for name, method in methods.items() if getattr(statutes, name)}
+    if not methods:
+        return ()
+    articles = ", ".join(dict.fromkeys(statutes.articles[name] for name in methods if name in statutes.articles))
+    values = {"ways": format_list(list(methods.values())), "article": f"{NO_BREAK}({articles})" if articles else ""}
+    if statutes.advance_for_elections_only:
+        allowed = _("The statutes let you vote {ways} in elections{article}.", **values)
+    else:
+        allowed = _("The statutes let you vote {ways}{article}.", **values)
+    once = _("Ask the association how, unless it has told you. Who votes this way does not vote again in the sitting.")
+    return (f"{allowed} {once}",)
+
 
 _QUORUM_BASE_LABELS = {
     QuorumBase.ROLL: N_("members on the roll"),

@@ -1,39 +1,83 @@
-"""Provide the convocations, proxy forms and attachments of a meeting to the mail composer."""
+"""Build the letters that convene a meeting or cancel it, with the calendar entry that goes with them."""
 
 from __future__ import annotations
 
+import hashlib
 import io
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import cached_property
 from typing import Any, ClassVar, Self
 
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
+from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence, ObstacleSource
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import render_subject
-from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
-from secretariat.features.meetings.documents.calendar_entry import build_meeting_calendar_event
+from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions, build_meeting_values
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.convocation import (
     build_convocation_letter,
     build_convocation_pdfs,
     write_convocations,
 )
-from secretariat.features.meetings.rows import ConvocationDraft, RecipientRow, group_by_envelope
+from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow, group_by_envelope
+from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
 from secretariat.features.meetings.text.letter_templates import CONVOCATION
 from secretariat.features.members.rules import Channel
-from secretariat.formats.icalendar_writer import build_calendar_bytes
+from secretariat.formats.icalendar_writer import CalendarEvent, build_calendar_bytes
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.letter_content import Letter, LetterLink
+
+_DEFAULT_DURATION = timedelta(hours=2)
+
+
+def build_meeting_calendar_event(
+    meeting: Meeting | MeetingDetail, agenda: Sequence[str], association_key: str, changed_at: datetime
+) -> CalendarEvent:
+    """Build the calendar event of a meeting. Its UID is stable, so a new export replaces the old one."""
+    starts = datetime.combine(meeting.held_on, meeting.starts)
+    town = f"{meeting.postcode} {meeting.city}".strip()
+    return CalendarEvent(
+        uid=build_calendar_uid(association_key, meeting.reference, "meeting"),
+        sequence=meeting.version,
+        title=meeting.title,
+        starts_at=starts,
+        ends_at=compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
+        if meeting.ends
+        else starts + _DEFAULT_DURATION,
+        zone=meeting.time_zone,
+        place=", ".join(part for part in (meeting.room, meeting.street, town) if part),
+        description="\n".join(f"{rank}. {title}" for rank, title in enumerate(agenda, start=1)),
+        url=meeting.video_link,
+        is_cancelled=meeting.state is MeetingState.CANCELLED,
+        changed_at=changed_at,
+    )
+
+
+def build_calendar_uid(association_key: str, reference: str, step: str) -> str:
+    """Build a calendar UID from the association's secret key, to avoid clashes between associations."""
+    association = hashlib.sha256(f"agenda|{association_key}".encode()).hexdigest()[:16]
+    return f"{reference}-{step}-{association}@secretariat"
+
+
+@dataclass(frozen=True, kw_only=True)
+class CancellationLetters(LetterCorrespondence):
+    """Notify the convened members that the meeting is cancelled."""
+
+    detail: MeetingDetail
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        return build_meeting_values(self.detail)
+
 
 _CONVOCATION_KEY, _CALENDAR_KEY = "convocation", "date"
 

@@ -38,7 +38,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies import queries as proxy_queries
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries import electoral_roll as rolls
-from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_cards import load_card_holders

@@ -7,9 +7,13 @@ from datetime import date, datetime
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
-from secretariat.features.meetings.minute_book.rules import BrokenLink, SealKind, next_minutes_state
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import format_fingerprint_citation
+from secretariat.features.committees.rules import DeclarationDeadline
+from secretariat.features.meetings.minute_book.rules import (
+    BrokenLink,
+    SealKind,
+    format_fingerprint_citation,
+    next_minutes_state,
+)
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 
 

@@ -6,8 +6,7 @@ from dataclasses import dataclass
 from datetime import date, time
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline
-from secretariat.features.meetings.planning.rules.default_agendas import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, MeetingDeadline
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 

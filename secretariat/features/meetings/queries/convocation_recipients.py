@@ -20,9 +20,12 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import load_meeting_statutes
-from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.queries.members_to_convene import CONVENED_STATES, is_member_after
+from secretariat.features.meetings.queries.members_to_convene import (
+    CONVENED_STATES,
+    is_member_after,
+    load_meeting_mandates,
+)
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules import Reason, RollEntry
 from secretariat.features.members.models import Membership, Party, PartyAddress

@@ -18,8 +18,7 @@ from secretariat.features.dues.rules import DuesStatusResult
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
-from secretariat.features.meetings.queries.committee_members import load_meeting_mandates
-from secretariat.features.meetings.queries.members_to_convene import is_member_after
+from secretariat.features.meetings.queries.members_to_convene import is_member_after, load_meeting_mandates
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules import (
     AttendanceStatus,

@@ -11,7 +11,8 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries import attendance_list, electoral_roll
+from secretariat.features.meetings.queries import electoral_roll
+from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.members.rules import Channel
@@ -28,7 +29,7 @@ def load_minutes_draft(session: Session, meeting: Meeting, today: date) -> Minut
         association=association_queries.load_association_detail(session),
         logo=association_queries.load_logo(session),
         signatories=association_queries.load_signatories(session),
-        attendance=attendance_list.load_attendance_rows(session, meeting, roll),
+        attendance=load_attendance_rows(session, meeting, roll),
         quorum=roll.quorum if meeting.kind in ASSEMBLIES or roll.quorum.threshold is not None else None,
         is_by_email=sent == {Channel.EMAIL},
     )

@@ -1,9 +1,9 @@
-"""Define meeting states and compute voting rights, the quorum and convocation requirements."""
+"""Define meeting states; compute voting rights, the quorum, convocation requirements and signs of a takeover."""
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
@@ -394,3 +394,57 @@ def compute_attendance_weights(
     for presence, votes in attended:
         counts[presence] += votes if base is QuorumBase.VOTES else min(votes, 1)
     return counts
+
+
+RECENT_MONTHS = 3
+
+
+def find_takeover_warnings(
+    roll: Iterable[RollEntry],
+    statutes: Statutes,
+    *,
+    held_on: date,
+    joined: Mapping[int, date],
+    proxies: Mapping[int, int],
+) -> tuple[Reason, ...]:
+    """Return non-blocking warnings about new voters, undecided admissions and concentrated proxies.
+
+    The thresholds come from the statutes. ``joined`` maps party ids to join dates, ``proxies`` giver ids to holder ids.
+    """
+    entries = tuple(roll)
+    voters = {entry.party_id: entry for entry in entries if entry.may_vote}
+    warnings: list[Reason] = []
+    since = add_months(held_on, -RECENT_MONTHS)
+    recent = sum(joined.get(party_id, date.min) > since for party_id in voters)
+    if _reaches_share(recent, len(voters), statutes.admissions_watch):
+        warnings.append(
+            (
+                N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted."),
+                {"date": since.strftime("%d/%m/%Y"), "count": recent, "total": len(voters)},
+            )
+        )
+    undecided = sum(entry.awaits_admission for entry in entries)
+    if undecided:
+        warnings.append(
+            (N_("Members whom the board has not admitted yet: {count}. They do not vote."), {"count": undecided})
+        )
+    total = sum(entry.votes for entry in voters.values())
+    names = {entry.party_id: entry.representative or entry.name for entry in entries}
+    votes_by_holder: dict[int, list[int]] = {}
+    for giver, holder in proxies.items():
+        if giver in voters and giver != holder:
+            votes_by_holder.setdefault(holder, []).append(voters[giver].votes)
+    for holder, votes in sorted(votes_by_holder.items(), key=lambda item: (-sum(item[1]), item[0])):
+        is_gathering = len(votes) > 1 or statutes.specifies("proxies_watch")
+        if holder in names and is_gathering and _reaches_share(sum(votes), total, statutes.proxies_watch):
+            warnings.append(
+                (
+                    N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes."),
+                    {"name": names[holder], "count": len(votes), "votes": sum(votes), "total": total},
+                )
+            )
+    return tuple(warnings)
+
+
+def _reaches_share(part: int, whole: int, share: Fraction | None) -> bool:
+    return share is not None and part > 0 and part * share.denominator >= share.numerator * whole

@@ -7,37 +7,78 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings import queries
-from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import load_join_dates
-from secretariat.features.meetings.queries.unexcused_absence_limit import load_absence_rows, load_absence_warnings
-from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
 from secretariat.features.meetings.rules import (
     ENDED_MEETING_STATES,
     SERIES,
     MeetingState,
+    MinutesState,
     Reason,
     awaits_closing,
+    find_takeover_warnings,
     format_meeting_reference,
 )
-from secretariat.features.meetings.rules.hostile_takeover_warnings import find_takeover_warnings
 from secretariat.features.meetings.service.agenda_and_documents import AgendaActions
-from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable, check_meeting_not_ended
+from secretariat.features.meetings.service.base_and_state_checks import (
+    MeetingsServiceBase,
+    check_meeting_editable,
+    check_meeting_not_ended,
+    check_minutes_not_signed,
+)
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
 from secretariat.features.meetings.service.roll_and_attendance import RollActions
-from secretariat.features.meetings.service.save_draft_minutes import DraftMinutesActions
+
+
+class DraftMinutesActions(MeetingsServiceBase):
+    """Load and save the draft minutes of a meeting."""
+
+    minutes = query_method(queries.load_minutes_row)
+
+    def save_minutes(self, command: SaveMinutes) -> int:
+        """Save the minutes and return the version to pass next time. Unchanged text is not journaled."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            check_minutes_not_signed(meeting)
+            minutes = queries.load_minutes_record(unit.session, command.meeting_id)
+            if minutes is None:
+                minutes = copy_fields(MeetingMinutes, command, meeting_id=meeting.id, saved_at=unit.now)
+            else:
+                if command.version is None:
+                    raise StaleRecordError  # Another user started the minutes in the meantime.
+                unit.edit(MeetingMinutes, minutes.id, command.version)
+                values = (command.body, command.chaired_by, command.secretary)
+                if values == (minutes.body, minutes.chaired_by, minutes.secretary):
+                    return minutes.version
+                minutes.body, minutes.chaired_by, minutes.secretary = values
+                minutes.saved_at = unit.now
+            if meeting.minutes_state is MinutesState.NONE:
+                meeting.minutes_state = MinutesState.DRAFT
+            return unit.add(minutes).version
+
+    def minutes_draft(self, meeting_id: int) -> MinutesDraft:
+        """Return the data needed to build the PDF of the minutes."""
+        with self._store.read() as unit:
+            return load_minutes_draft(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
 
 _COMMITTEE_KINDS = {
     MeetingKind.BOARD: CommitteeKind.BOARD,

@@ -19,8 +19,11 @@ from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Mee
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, DocumentState, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.service.base_and_state_checks import (
+    MeetingsServiceBase,
+    check_meeting_editable,
+    check_minutes_not_signed,
+)
 
 _CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
 

@@ -53,8 +53,7 @@ from secretariat.features.meetings.text.letter_templates import CANCELLATION
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
-    from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
-    from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters
+    from secretariat.features.meetings.documents.convocation_letters import CancellationLetters, ConvocationLetters
 
 _TEMPLATE_NAMES = (CONVOCATION, "proxy")
 
@@ -157,7 +156,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         return replace(letters, enclosures=(*letters.enclosures, card))
 
     def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
-        from secretariat.features.meetings.documents.cancellation_letters import CancellationLetters
+        from secretariat.features.meetings.documents.convocation_letters import CancellationLetters
 
         session, detail = unit.session, self._load_detail(unit, meeting.id)
         rows = load_convocation_recipients(

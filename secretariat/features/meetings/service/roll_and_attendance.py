@@ -11,12 +11,11 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.queries import attendance_list
+from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.electoral_roll import load_college_weights, serialize_reasons
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.members.models import Party
 
 
@@ -59,7 +58,7 @@ class RollActions(MeetingsServiceBase):
         """Return the attendance of everyone expected at a meeting, followed by the guests."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return attendance_list.load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting))
+            return load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting))
 
     def record_presence(self, command: RecordPresence) -> int:
         """Record or change one person's attendance and return the id of the record."""

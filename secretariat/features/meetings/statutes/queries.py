@@ -36,7 +36,7 @@ from secretariat.features.meetings.statutes.rows import (
     StatutesInterview,
     StatutesText,
 )
-from secretariat.features.meetings.statutes.rules.answers_from_saved_rules import build_answer, filter_question_rules
+from secretariat.features.meetings.statutes.rules import build_answer, filter_question_rules
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BOARD
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
 from secretariat.features.meetings.statutes.rules.questions import (

@@ -24,7 +24,7 @@ from secretariat.features.meetings.planning.commands import AcceptAgendaSuggesti
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
-from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
+from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.shared.hookspecs import (
     MEETING_TOOLS,
@@ -344,7 +344,7 @@ class MeetingActions(QObject):
 
     def call_second_meeting(self) -> None:
         """Open the dialog that schedules a second meeting after a failed quorum."""
-        from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
+        from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 
         detail, plan = self._detail, self._view.plan
         if detail is None or plan is None or plan.second is None:

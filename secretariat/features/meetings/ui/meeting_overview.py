@@ -1,25 +1,46 @@
-"""Show the overview of one meeting: title, progress steps, agenda, documents, statute checks and quorum."""
+"""Show one meeting: its header and steps, its agenda and its quorum."""
 
 from __future__ import annotations
 
-from PySide6.QtCore import Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QFrame, QStackedWidget, QWidget
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
+from PySide6.QtGui import QDropEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QResizeEvent
+from PySide6.QtWidgets import (
+    QAbstractItemView,
+    QBoxLayout,
+    QFrame,
+    QMenu,
+    QStackedWidget,
+    QStyle,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+    QWidget,
+)
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import MeetingStep
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
-from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
+from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
+from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, AttendanceStatus, Ballot, MeetingState
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
+from secretariat.features.meetings.text import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.features.meetings.ui import labels_and_status_pills
-from secretariat.features.meetings.ui.agenda_list_card import AgendaCard
 from secretariat.features.meetings.ui.documents_checks_deadlines_cards import (
     DocumentsCard,
     MeetingDeadlinesCard,
     StatuteChecksCard,
 )
-from secretariat.features.meetings.ui.quorum_card import MeetingQuorumCard
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -27,11 +48,356 @@ from secretariat.ui.widgets.basic_controls import (
     divider_line,
     fill_layout,
     icon_button,
+    label,
     row,
     set_layout_spacing,
+    wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import PageHeader, Panel, ScrollColumn
+from secretariat.ui.widgets.charts import Gauge, Legend
+from secretariat.ui.widgets.layout_containers import CardPanel, PageHeader, Panel, ScrollColumn, SectionTitle
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+from secretariat.ui.widgets.text_list import TextList
+
+
+class MeetingQuorumCard(CardPanel):
+    """Show the required quorum and the attendance recorded so far."""
+
+    roll_requested = Signal()
+    tool_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
+        self.heading = SectionTitle(_("Quorum"), role="sub")
+        self.article = label("", "small")
+        self.heading.layout_().addWidget(self.article)
+        self.gauge = Gauge(160)
+        self.legend = Legend()
+        self.sentence = label("", "small", wrap=True)
+        self.steps = label("", "small", wrap=True)
+        self.steps.hide()
+        self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_requested.emit)
+        self.tool_link = button("", "link", compact=True, on=self.tool_requested.emit)
+        self.compute = button(_("Show the computation"), "link", compact=True, on=self.toggle_computation)
+        self.add(
+            self.heading,
+            row(None, self.gauge, None),
+            self.legend,
+            self.sentence,
+            self.steps,
+            row(self.roll, None, self.compute),
+            row(self.tool_link, None),
+        )
+
+    def toggle_computation(self) -> None:
+        """Show or hide the steps that compute the quorum."""
+        self.steps.setVisible(self.steps.isHidden())
+        self.compute.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
+
+    def show_tool_link(self, title: str) -> None:
+        """Show the link to the tool that an optional feature offers for the roll; an empty title hides it."""
+        self.tool_link.setText(title)
+        self.tool_link.setVisible(bool(title))
+
+    def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
+        """Show the quorum of a roll against the recorded attendance."""
+        quorum = roll.quorum
+        parts = [
+            BarPart(value=detail.presences[AttendanceStatus.PRESENT], token="info_fill", text=_("in the room")),
+            BarPart(value=detail.presences[AttendanceStatus.REMOTE], token="accent", text=_("remotely")),
+        ]
+        if quorum.counts_represented:
+            count = detail.presences[AttendanceStatus.REPRESENTED]
+            text = ngettext("member represented", "members represented", count)
+            parts.append(BarPart(value=count, token="plum_fill", text=text))
+        attending_count = sum(int(part.value) for part in parts)
+        labelled_parts = [
+            BarPart(value=part.value, token=part.token, text=f"{part.value:n} {part.text}") for part in parts
+        ]
+        needed = quorum.threshold or 0
+        self.legend.set_parts([part for part in labelled_parts if part.value])
+        self.legend.setVisible(bool(attending_count))
+        self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
+        self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
+        figure, caption = (
+            (str(attending_count), _("there, {needed} required", needed=needed))
+            if attending_count
+            else (str(needed), _("required of {base}", base=quorum.base))
+        )
+        sentence = format_quorum_summary(quorum)
+        self.gauge.set_gauge(
+            labelled_parts,
+            total=max(quorum.base, 1),
+            threshold=needed,
+            figure=figure,
+            caption=caption,
+            sentence=_("Quorum: {figure} {caption}. {sentence}", figure=figure, caption=caption, sentence=sentence),
+        )
+        self.gauge.setVisible(quorum.threshold is not None)
+        self.sentence.setText(sentence if quorum.member_count else capitalise_first(format_vote_count(0)))
+        self.steps.setText(
+            "\n".join(f"{number}. {step}" for number, step in enumerate(explain_quorum(quorum), start=1))
+        )
+
+
+_ROW_HEIGHT = 39
+_MENU_BUTTON_WIDTH = 40
+
+
+class _Delegate(QStyledItemDelegate):
+    def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(200, theme.current().px(_ROW_HEIGHT))
+
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        view = self.parent()
+        assert isinstance(view, AgendaList)
+        item = view.rows[index.row()]
+        look, box = theme.current(), option.rect
+        has_focus = bool(option.state & QStyle.StateFlag.State_HasFocus)
+        is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
+        if has_focus:
+            painter.fillRect(box, look.color("selected"))
+            painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
+        elif is_hovered:
+            painter.fillRect(box, look.color("hover"))
+        middle = int(Qt.AlignmentFlag.AlignVCenter)
+        ratio = painter.device().devicePixelRatioF()
+        painter.setFont(look.font("small", 600))
+        painter.setPen(look.color("text2"))
+        half, second = box.height() // 2, format_agenda_item_subtitle(item)
+        tall = half if second else box.height()
+        painter.drawText(QRect(box.left() + 16, box.top() + 1, 26, tall), middle, str(item.position))
+        more = icon_pixmap("more", "text2", 16, ratio)
+        painter.drawPixmap(QPoint(box.right() - 31, box.center().y() - 8), more)
+        pill = labels_and_status_pills.build_ballot_pill(item.ballot)
+        size = badge_and_gauge_painting.pill_size(pill, True)
+        left = box.right() - 40 - size.width()
+        painter.drawPixmap(
+            QPoint(left, box.center().y() - size.height() // 2), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
+        )
+        if item.is_late:
+            late = badge_and_gauge_painting.PillSpec(text=_("Not on the convocation"), tone="warn", sign="act")
+            size = badge_and_gauge_painting.pill_size(late, True)
+            left -= size.width() + 6
+            painter.drawPixmap(
+                QPoint(left, box.center().y() - size.height() // 2),
+                badge_and_gauge_painting.pill_pixmap(late, ratio, True),
+            )
+        text_width = left - box.left() - 44 - 8
+        title, small = look.font("bodym"), look.font("small")
+        painter.setFont(title)
+        painter.setPen(look.color("text"))
+        elided = QFontMetrics(title).elidedText(item.title, Qt.TextElideMode.ElideRight, text_width)
+        painter.drawText(QRect(box.left() + 44, box.top() + 1, text_width, tall), middle, elided)
+        painter.setFont(small)
+        painter.setPen(look.color("text2"))
+        elided = QFontMetrics(small).elidedText(second, Qt.TextElideMode.ElideRight, text_width)
+        painter.drawText(QRect(box.left() + 44, box.top() + half, text_width, half - 1), middle, elided)
+
+
+def format_agenda_item_subtitle(item: AgendaRow) -> str:
+    """Format an agenda item's second line: extraordinary part, presenter and first line of details."""
+    details = item.details.strip().split("\n")[0]
+    part = _("Extraordinary part") if item.part is AssemblyPart.EXTRAORDINARY else ""
+    return " · ".join(text for text in (part, item.presenter, details) if text)
+
+
+def _format_accessible_text(item: AgendaRow) -> str:
+    parts = (
+        str(item.position),
+        item.title,
+        format_agenda_item_subtitle(item),
+        labels_and_status_pills.build_ballot_pill(item.ballot).text,
+    )
+    return ", ".join(filter(None, parts))
+
+
+class AgendaList(TextList):
+    """List agenda items. ``moved`` carries an item's id and its new position, from 1.
+
+    ``opened``, ``removed``, ``resolution_requested`` and ``election_requested`` carry the item's row;
+    ``part_requested`` also the target part of a mixed assembly.
+    """
+
+    moved = Signal(int, int)
+    opened = Signal(object)
+    removed = Signal(object)
+    resolution_requested = Signal(object)
+    election_requested = Signal(object)
+    report_requested = Signal()
+    part_requested = Signal(object, object)
+    add_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setItemDelegate(_Delegate(self))
+        self.setFrameShape(QFrame.Shape.NoFrame)
+        self.setMouseTracking(True)
+        self.setDragDropMode(QAbstractItemView.DragDropMode.InternalMove)
+        self.setDefaultDropAction(Qt.DropAction.MoveAction)
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setAccessibleName(_("Agenda"))
+        self.setToolTip(_("Enter opens an item, Alt+↑ and Alt+↓ move it, Del removes it"))
+        self.rows: list[AgendaRow] = []
+        self.doubleClicked.connect(lambda index: self.opened.emit(self.rows[index.row()]))
+        self._is_fixed = self._is_mixed = False
+
+    def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
+        """Show the agenda items; ``is_fixed`` if the meeting is over, ``is_mixed`` if it has two parts."""
+        current = self.current_row()
+        self._is_fixed, self._is_mixed = is_fixed, is_mixed
+        self.setDragEnabled(not is_fixed)
+        # After the meeting, a standard text such as « L’assemblée approuve… » would read as its decision.
+        self.rows = [replace(item, details=omit_standard_text(item.details)) if is_fixed else item for item in items]
+        self.set_texts([_format_accessible_text(item) for item in self.rows])
+        if current is not None:
+            self.setCurrentRow(next((number for number, item in enumerate(items) if item.id == current.id), -1))
+        self.setFixedHeight(theme.current().px(_ROW_HEIGHT) * max(1, len(items)) + 2)
+
+    def current_row(self) -> AgendaRow | None:
+        return self.rows[self.currentRow()] if self.currentIndex().isValid() else None
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Move the item on Alt+Up or Alt+Down, open it on Enter or F2, and remove it on Delete."""
+        row, alt = self.current_row(), event.modifiers() & Qt.KeyboardModifier.AltModifier
+        step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
+        if row is not None and alt and step is not None and not self._is_fixed:
+            if 1 <= row.position + step <= self.count():
+                self.moved.emit(row.id, row.position + step)
+        elif row is not None and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_F2):
+            self.opened.emit(row)
+        elif row is not None and event.key() == Qt.Key.Key_Delete:
+            self.removed.emit(row)
+        else:
+            super().keyPressEvent(event)
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        """Emit `moved` with the dragged item's new position, without reordering the list itself."""
+        row, point = self.current_row(), event.position().toPoint()
+        index = self.indexAt(point)
+        target = index.row() if index.isValid() else self.count()
+        if index.isValid() and point.y() > self.visualRect(index).center().y():
+            target += 1
+        event.setDropAction(Qt.DropAction.IgnoreAction)
+        event.accept()
+        if row is not None:
+            position = target if target >= row.position else target + 1
+            if position != row.position:
+                self.moved.emit(row.id, position)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Open the item's menu when the dots at its right edge are clicked."""
+        super().mouseReleaseEvent(event)
+        row, point = self.current_row(), event.position().toPoint()
+        is_on_dots = point.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH and self.indexAt(point).isValid()
+        if row is not None and is_on_dots and event.button() is Qt.MouseButton.LeftButton:
+            self.build_item_menu(row).popup(event.globalPosition().toPoint())
+
+    def contextMenuEvent(self, event: Any) -> None:
+        row = self.current_row()
+        if row is None:
+            return
+        self.build_item_menu(row).exec(event.globalPos())
+
+    def build_item_menu(self, row: AgendaRow) -> QMenu:
+        """Build the context menu of an agenda item."""
+        menu = PlainMenu(self)
+        menu.addAction(_("Edit"), lambda: self.opened.emit(row))
+        if row.subject is AgendaSubject.ACTIVITY:
+            menu.addAction(_("Open the year’s report"), self.report_requested.emit)
+        if row.ballot is not Ballot.NONE:
+            menu.addAction(_("Resolution and its rule…"), lambda: self.resolution_requested.emit(row)).setEnabled(
+                not self._is_fixed
+            )
+            menu.addAction(_("Election and candidates…"), lambda: self.election_requested.emit(row)).setEnabled(
+                not self._is_fixed
+            )
+        if self._is_mixed:
+            is_ordinary = row.part is AssemblyPart.ORDINARY
+            other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
+            text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
+            menu.addAction(text, lambda: self.part_requested.emit(row, other)).setEnabled(not self._is_fixed)
+        up = menu.addAction(_("Move up"), lambda: self.moved.emit(row.id, row.position - 1))
+        down = menu.addAction(_("Move down"), lambda: self.moved.emit(row.id, row.position + 1))
+        up.setEnabled(row.position > 1 and not self._is_fixed)
+        down.setEnabled(row.position < self.count() and not self._is_fixed)
+        menu.addAction(_("Remove"), lambda: self.removed.emit(row)).setEnabled(not self._is_fixed)
+        return menu
+
+
+class AgendaCard(CardPanel):
+    """Show the agenda, a link to add an item, and the items suggested by earlier meetings.
+
+    ``suggestions_accepted`` carries the keys of the suggestions to add.
+    """
+
+    add_requested = Signal()
+    suggestions_accepted = Signal(object)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(0, 10, 0, 8), spacing=6, parent=parent)
+        self.heading = SectionTitle(
+            _("Agenda"), link=_("Add an item"), on_link=self.add_requested.emit, icon="plus", role="sub"
+        )
+        self.heading.setContentsMargins(16, 0, 16, 0)
+        self.fixed = Pill(_("Fixed when sent"), "neutral", "none", small=True)
+        self.heading.insert(self.fixed)
+        self.items = AgendaList()
+        self.empty = label(_("No item yet: what is not on the agenda cannot be voted."), "small", wrap=True)
+        self.empty.setContentsMargins(16, 0, 16, 6)
+        self._suggestions: tuple[AgendaSuggestion, ...] = ()
+        self.suggestions_button = button("", "link", icon="undo", compact=True, on=self._open_suggestions_menu)
+        holder = wrap_layout(row(self.suggestions_button, None, margins=(10, 0, 16, 0)))
+        self._suggestions_row = holder
+        self.add(self.heading, self.items, self.empty, holder)
+
+    def show_suggestions(self, suggestions: Sequence[AgendaSuggestion]) -> None:
+        """Show how many agenda items earlier meetings left for this one."""
+        self._suggestions = tuple(suggestions)
+        count = len(self._suggestions)
+        self.suggestions_button.setText(
+            ngettext("{count} item left by earlier meetings", "{count} items left by earlier meetings", count)
+        )
+        self.suggestions_button.setToolTip(
+            "\n".join(f"{suggestion.title} ({suggestion.why})" for suggestion in self._suggestions)
+        )
+        self._suggestions_row.setVisible(bool(self._suggestions))
+
+    def build_suggestions_menu(self) -> QMenu:
+        """Build the menu that adds one or all of the suggested items to the agenda."""
+        menu = PlainMenu(self)
+        if len(self._suggestions) > 1:
+            menu.addAction(_("Put them all on the agenda")).triggered.connect(
+                lambda: self.suggestions_accepted.emit(tuple(suggestion.key for suggestion in self._suggestions))
+            )
+            menu.addSeparator()
+        for suggestion in self._suggestions:
+            text = f"{_(SUGGESTION_LABELS[suggestion.kind])} : {suggestion.title}"
+            menu.addAction(text).triggered.connect(partial(self._on_suggestion_chosen, suggestion.key))
+        return menu
+
+    def _open_suggestions_menu(self) -> None:
+        self.build_suggestions_menu().popup(
+            self.suggestions_button.mapToGlobal(self.suggestions_button.rect().bottomLeft())
+        )
+
+    def _on_suggestion_chosen(self, key: str, _checked: bool = False) -> None:
+        self.suggestions_accepted.emit((key,))
+
+    def show_detail(self, detail: MeetingDetail) -> None:
+        """Show the agenda of a meeting."""
+        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        self.items.set_items(detail.agenda, is_fixed=is_over, is_mixed=detail.kind is MeetingKind.MIXED)
+        self.items.setVisible(bool(detail.agenda))
+        self.empty.setVisible(not detail.agenda)
+        self.fixed.set_state(
+            _("Fixed when sent") if detail.state is MeetingState.DRAFT else _("Fixed"), "neutral", "none"
+        )
+        if self.heading.link is not None:
+            self.heading.link.setVisible(not is_over)
+
 
 RIGHT_WIDTH = 352
 SIDE_WIDTH = 440

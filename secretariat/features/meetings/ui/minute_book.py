@@ -18,8 +18,12 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import MeetingRoute
 from secretariat.core.text_normalization import search_key
 from secretariat.features.meetings.minute_book.rows import MinuteBookVerification, SealRow
-from secretariat.features.meetings.minute_book.rules import KIND_LABELS, SealKind, format_fingerprint
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import MIN_FINGERPRINT_DIGITS
+from secretariat.features.meetings.minute_book.rules import (
+    KIND_LABELS,
+    MIN_FINGERPRINT_DIGITS,
+    SealKind,
+    format_fingerprint,
+)
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview

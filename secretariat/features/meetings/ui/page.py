@@ -55,11 +55,7 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
     from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
     from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
-    from secretariat.features.meetings.ui.meeting_and_agenda_forms import (
-        AgendaItemEditor,
-        DocumentTitleEditor,
-        MeetingEditor,
-    )
+    from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor, DocumentTitleEditor, MeetingEditor
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=RecordEditor)
@@ -430,7 +426,7 @@ class MeetingsPage(Page, ScanHandler):
     @cached_property
     def editor(self) -> MeetingEditor:
         """Return the meeting editor."""
-        from secretariat.features.meetings.ui.meeting_and_agenda_forms import MeetingEditor
+        from secretariat.features.meetings.ui.meeting_forms import MeetingEditor
 
         editor = self._connect_editor(
             MeetingEditor(self.context.drafts, self.context.features), self.editing.save_meeting
@@ -441,14 +437,14 @@ class MeetingsPage(Page, ScanHandler):
     @cached_property
     def item_editor(self) -> AgendaItemEditor:
         """Return the agenda item editor."""
-        from secretariat.features.meetings.ui.meeting_and_agenda_forms import AgendaItemEditor
+        from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
 
         return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
 
     @cached_property
     def document_editor(self) -> DocumentTitleEditor:
         """Return the editor of document titles."""
-        from secretariat.features.meetings.ui.meeting_and_agenda_forms import DocumentTitleEditor
+        from secretariat.features.meetings.ui.meeting_forms import DocumentTitleEditor
 
         return self._connect_editor(DocumentTitleEditor(self.context.drafts), self.editing.save_document)
 

@@ -9,8 +9,7 @@ from datetime import date, datetime
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import AssemblyPart, Reason
-from secretariat.features.meetings.voting.rules.election_round_snapshot import RoundFigures
-from secretariat.features.meetings.voting.rules.election_winners import RoundCount
+from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
     ElectionKind,

@@ -32,8 +32,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import JOINABLE_KINDS
-from secretariat.features.committees.rules.officer_titles import format_mandate_title
+from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.registration_balances import load_party_registration_balances

@@ -23,7 +23,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
-from secretariat.features.evoting.ui.voter_and_mapping_prompts import MappingPromptBar
+from secretariat.features.evoting.ui.mapping import MappingPromptBar
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage

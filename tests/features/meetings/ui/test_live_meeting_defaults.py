@@ -14,7 +14,7 @@ from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names
+from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_names
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.ui.live_meeting_keyboard import ENTER, Typist, typist  # noqa: F401

@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import MandateOrigin
-from secretariat.features.meetings.ui.live_meeting.election_status_text import assess_round_counts
+from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.rules.enums import RoundState
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

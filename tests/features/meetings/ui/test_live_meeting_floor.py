@@ -12,7 +12,7 @@ from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.ui.live_meeting.attendance_and_results_text import format_arrival_advance_warning
-from secretariat.features.meetings.ui.live_meeting.officer_name_completion import find_incomplete_names
+from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import find_incomplete_names
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod

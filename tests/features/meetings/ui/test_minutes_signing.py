@@ -18,13 +18,12 @@ from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.rules import MeetingState, MinutesState
-from secretariat.features.meetings.ui import prefecture_pack_dialog
+from secretariat.features.meetings.ui import print_dialogs
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
+from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.ui.prefecture_pack_dialog import PrefecturePackDialog
-from secretariat.features.meetings.ui.print_extract_decisions_ballots import ExtractDialog
-from secretariat.features.meetings.ui.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.services.after_the_assembly import held
@@ -196,7 +195,7 @@ def test_signed_minutes_lead_to_all_that_follows_them(
 ) -> None:
     gone: list[Route] = []
     page.context.go_to = gone.append
-    monkeypatch.setattr(prefecture_pack_dialog, "ask_folder", lambda *_args: tmp_path)
+    monkeypatch.setattr(print_dialogs, "ask_folder", lambda *_args: tmp_path)
     ending_mandate = app.committees.mandates(app.meetings.detail(meeting).body_id)[-1]
     app.committees.end_mandate(EndMandate(mandate_id=ending_mandate.id, ended_on=date(2027, 6, 17)))
     save_complete_minutes(app, meeting)

@@ -1,4 +1,4 @@
-"""Open, suspend and close a meeting, and name its officers."""
+"""Open, suspend and close a meeting, name its officers and take notes for its minutes."""
 
 from __future__ import annotations
 
@@ -9,21 +9,153 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries
-from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.models import LiveMeetingPause
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting, TakeNote
+from secretariat.features.meetings.live_meeting.models import (
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+    OfficerHandover,
+)
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.live_meeting.rules import (
+    ATTENDANCE_BY_MODE,
+    MeetingOfficers,
+    MovementKind,
+    PresenceSnapshot,
+)
 from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import MeetingCheckInActions
-from secretariat.features.meetings.live_meeting.service.attendance_list_at_closing import save_final_attendance
-from secretariat.features.meetings.live_meeting.service.chair_and_secretary import change_officers, set_opening_officers
-from secretariat.features.meetings.live_meeting.service.notes_for_minutes import NoteActions
-from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
+from secretariat.features.members.models import Party
+
+
+def save_final_attendance(
+    unit: WriteUnit, meeting: Meeting, detail: LiveMeetingDetail, *, opened_at: datetime, closed_at: datetime
+) -> None:
+    """Save an attendance record for each party that checked in or was represented.
+
+    Other excused members stay excused. A voter marked present who never checked in becomes absent, as in the minutes.
+    """
+    existing = {row.party_id: row for row in meeting_queries.load_attendance_records(unit.session, meeting.id)}
+    electors = {member.party_id: member for member in detail.electors}
+    arrivals = {row.party_id: row for row in reversed(detail.movements) if row.kind is MovementKind.ARRIVED}
+    statuses = {party_id: (ATTENDANCE_BY_MODE[row.mode], "") for party_id, row in arrivals.items()}
+    for at in (closed_at, opened_at):
+        for giver_id, holder_id in detail.snapshot(at).all_represented.items():
+            if giver_id not in arrivals:
+                holder = electors.get(holder_id)
+                statuses[giver_id] = (
+                    AttendanceStatus.REPRESENTED,
+                    holder.name if holder else unit.get(Party, holder_id).name,
+                )
+    for member in detail.electors:
+        recorded = existing.get(member.party_id)
+        if (
+            detail.is_counted(member)
+            and member.party_id not in statuses
+            and recorded
+            and recorded.presence in ATTENDANCE_BY_MODE.values()
+        ):
+            recorded.presence = AttendanceStatus.ABSENT
+    for party_id, (presence, represented_by) in statuses.items():
+        elector = electors.get(party_id)
+        row = existing.get(party_id) or Attendance(
+            meeting_id=meeting.id,
+            party_id=party_id,
+            name=elector.name if elector else unit.get(Party, party_id).name,
+            organisation=elector.representative if elector else "",
+            presence=presence,
+            votes=elector.votes if elector else 0,
+        )
+        row.presence, row.represented_by = presence, represented_by
+        if presence is not AttendanceStatus.REPRESENTED and arrivals[party_id].person and meeting.kind in ASSEMBLIES:
+            row.organisation = arrivals[party_id].person
+        unit.add(row)
+
+
+def set_opening_officers(live_meeting: LiveMeeting, command: OpenLiveMeeting) -> None:
+    """Set the chair, secretary and tellers with which a meeting opens."""
+    _write_officers(live_meeting, _build_officers(command))
+    live_meeting.tellers = command.tellers.strip()
+
+
+def change_officers(
+    unit: WriteUnit, live_meeting: LiveMeeting, command: OpenLiveMeeting, *, at: datetime, voted_at: datetime | None
+) -> bool:
+    """Correct or replace the officers of an open meeting; return whether a handover was recorded.
+
+    Names are only corrected until the chair leaves or a vote is opened under these officers; ``voted_at`` is when the
+    last vote was opened.
+    """
+    live_meeting.tellers = command.tellers.strip()
+    former, requested = queries.load_meeting_officers(unit.session, live_meeting)[-1], _build_officers(command)
+    record = next(reversed(queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting)
+    assert former.since is not None
+    is_used = voted_at is not None and voted_at >= former.since
+    if not is_used and not _has_chair_left(unit, live_meeting.meeting_id, former):
+        _write_officers(record, requested)
+        return False
+    takes_chair = former.is_chair_replaced_by(requested)
+    takes_minutes = is_used and former.is_secretary_replaced_by(requested)
+    updated = former.updated_with(requested)
+    if takes_chair or takes_minutes:
+        change = OfficerHandover(meeting_id=live_meeting.meeting_id, at=at)
+        _write_officers(change, updated)
+        unit.add(change)
+        unit.touch(live_meeting)
+    _write_officers(
+        record,
+        MeetingOfficers(
+            chair_id=former.chair_id if takes_chair else updated.chair_id,
+            chaired_by=former.chaired_by if takes_chair else updated.chaired_by,
+            secretary=former.secretary if takes_minutes else updated.secretary,
+        ),
+    )
+    return takes_chair or takes_minutes
+
+
+def _has_chair_left(unit: WriteUnit, meeting_id: int, officers: MeetingOfficers) -> bool:
+    if officers.chair_id is None or officers.since is None:
+        return False
+    last = queries.find_last_movement(unit.session, meeting_id, officers.chair_id)
+    return last is not None and last.kind is MovementKind.LEFT and last.at >= officers.since
+
+
+def _build_officers(command: OpenLiveMeeting) -> MeetingOfficers:
+    return MeetingOfficers(
+        chair_id=command.chair_id, chaired_by=command.chaired_by.strip(), secretary=command.secretary.strip()
+    )
+
+
+def _write_officers(record: LiveMeeting | OfficerHandover, officers: MeetingOfficers) -> None:
+    record.chair_id, record.chaired_by = officers.chair_id, officers.chaired_by
+    record.secretary = officers.secretary
+
+
+class NoteActions(LiveMeetingServiceBase):
+    """Save and delete the notes of a meeting in progress."""
+
+    def take_note(self, command: TakeNote) -> int:
+        """Add or change a note for the minutes and return its id."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_meeting_editable(meeting)
+            unit.label(N_("Note taken in “{title}”"), title=meeting.title)
+            timestamp = {"at": unit.now} if command.note_id is None else {}
+            return unit.save(LiveMeetingNote, command.note_id, command, **timestamp).id
+
+    def remove_note(self, note_id: int, version: int | None = None) -> None:
+        """Delete a note taken during a meeting."""
+        with self._store.write(N_("Note removed")) as unit:
+            note = unit.load(LiveMeetingNote, note_id, version)
+            check_meeting_editable(unit.get(Meeting, note.meeting_id))
+            unit.delete(note)
 
 
 class LiveMeetingStateError(UserError):
@@ -107,7 +239,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         Voted elections are closed too and their winners get mandates. Raises ``UserError`` if this fails or a vote is
         still open.
         """
-        from secretariat.features.meetings.planning.service.agenda_suggestions import apply_vote_results
+        from secretariat.features.meetings.planning.service import apply_vote_results
 
         with self._store.write("") as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)

@@ -1,19 +1,27 @@
-"""Load the minute book entries, the signed documents and their fingerprints."""
+"""Query the seals and signed documents of the minute book, and the fingerprints seen on this workstation."""
 
 from __future__ import annotations
 
+from contextlib import suppress
+from hashlib import sha256
+from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session, defer
 
+from secretariat.core.errors import InfrastructureError
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.user_dirs import seen_fingerprints_folder
 from secretariat.db.change_journal import counter
+from secretariat.db.store import Store
+from secretariat.features.association.models import Association
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import SealKind
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import (
+from secretariat.features.meetings.minute_book.rules import (
     FingerprintEvidence,
+    SealKind,
     format_fingerprint_citation,
     format_sealed_name,
     format_signed_name,
@@ -108,3 +116,40 @@ def load_latest_citation(session: Session) -> str:
     """Return the line citing the latest fingerprint on outgoing documents; empty if nothing is signed."""
     evidence = find_latest_fingerprint(session)
     return format_fingerprint_citation(evidence.about, evidence.fingerprint) if evidence else ""
+
+
+def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:
+    """Append the latest fingerprint to this workstation's log; ``reset`` clears the log first.
+
+    I/O errors are ignored.
+    """
+    with suppress(OSError, InfrastructureError):
+        with store.read() as unit:
+            last, file = find_latest_fingerprint(unit.session), _get_log_path(unit.session)
+            before = [] if reset or last is None else load_recorded_fingerprints(unit.session)
+        if reset:
+            file.unlink(missing_ok=True)
+        if last is not None and all(entry.fingerprint != last.fingerprint for entry in before):
+            ensure_folder(file.parent)
+            with file.open("a", encoding="utf-8") as log:
+                log.write(f"{last.fingerprint} {last.pdf_digest} {last.about}\n")
+
+
+def load_recorded_fingerprints(session: Session) -> list[FingerprintEvidence]:
+    """Load the fingerprints that this workstation logged for the association, oldest first."""
+    try:
+        lines = _get_log_path(session).read_text(encoding="utf-8", errors="replace").splitlines()
+    except OSError:
+        return []
+    parts = (line.split(" ", 2) for line in lines)
+    return [
+        FingerprintEvidence(fingerprint=fields[0], pdf_digest=fields[1], about=fields[2])
+        for fields in parts
+        if len(fields) == 3
+    ]
+
+
+def _get_log_path(session: Session) -> Path:
+    """Return the log path, derived from the card key so that it survives any renaming."""
+    key = session.scalar(select(Association.card_key)) or ""
+    return seen_fingerprints_folder() / f"{sha256(f'seen {key}'.encode()).hexdigest()[:16]}.txt"

@@ -12,7 +12,7 @@ from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.planning.rules.default_agendas import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
 from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject

@@ -11,12 +11,12 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Declaration
 from secretariat.features.committees.queries.officers_and_declarations import load_officers_change
-from secretariat.features.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
+from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.decisions.queries import load_decision_rows
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
-from secretariat.features.meetings.minute_book.rules.amended_articles import parse_article_numbers
+from secretariat.features.meetings.minute_book.rules import parse_article_numbers
 from secretariat.features.meetings.minutes.documents import build_minutes_signatories
 from secretariat.features.meetings.minutes.queries import load_meeting_facts
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem

@@ -1,12 +1,18 @@
-"""Serialise a meeting for sealing, from its own tables only and never from current names."""
+"""Load what a seal covers: the snapshot of a meeting and the annexes of its PDF."""
 
 from __future__ import annotations
 
+import re
+from mimetypes import guess_type
+from pathlib import Path
 from typing import Any
 
 from sqlalchemy import Table, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import normalize
+from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import to_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import find_record_by
@@ -18,6 +24,7 @@ from secretariat.features.meetings.live_meeting.models import (
     LiveMeetingPause,
     OfficerHandover,
 )
+from secretariat.features.meetings.minutes.queries import load_annexes
 from secretariat.features.meetings.models import (
     Annex,
     Attendance,
@@ -42,6 +49,7 @@ from secretariat.features.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
+from secretariat.pdf.xmp_and_embedded_files import ANNEX_RELATION, EmbeddedFile
 
 # (model, foreign key column, parent model); the parent is None if the key refers to the meeting.
 MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
@@ -127,3 +135,23 @@ def _dump_columns(row: Record, *, exclude: frozenset[str]) -> dict[str, Any]:
         for column in row.__table__.columns
         if column.name not in exclude
     }
+
+
+MAX_ANNEX_BYTES = 8 * 1024 * 1024
+"""Maximum total size of the annexes in one PDF, which must fit in an e-mail."""
+
+
+def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFile, ...]:
+    """Load the annex files to embed in the minutes, in order, skipping those over the size budget."""
+    files, remaining_bytes = [], MAX_ANNEX_BYTES
+    for annex in load_annexes(session, meeting_id):
+        content = load_attachment_content(session, annex.digest) if annex.digest else b""
+        if 0 < len(content) <= remaining_bytes:
+            remaining_bytes -= len(content)
+            title = _("Annex {number}: {title}", number=annex.number, title=annex.title)
+            suffix = re.sub(r"[^a-z0-9.]", "", Path(annex.file_name).suffix.lower())
+            name = re.sub(r"[^a-z0-9]+", "-", normalize(title))[:60].strip("-") + suffix
+            files.append(
+                EmbeddedFile(name, guess_type(name)[0] or "application/octet-stream", title, content, ANNEX_RELATION)
+            )
+    return tuple(files)

@@ -2,36 +2,59 @@
 
 from __future__ import annotations
 
+import io
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
+from typing import Any, NoReturn
 from zoneinfo import ZoneInfo
 
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_list
-from secretariat.db.attachments import load_attachment_content
+from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.db.change_journal import RowChange
+from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.minute_book import queries
-from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
-from secretariat.features.meetings.minute_book.models import Seal
+from secretariat.features.meetings.minute_book.documents import build_erratum_document, build_minute_book_listing
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.queries import find_last_seal, find_last_signed_document
 from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting, load_approval_row
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
+    APPROVAL_COLUMNS,
+    MEETING_TABLES,
+    build_meeting_snapshot,
+    load_embedded_annexes,
+)
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, SealRow, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rules import (
+    CONTENT_FORMAT,
+    SealKind,
+    compute_chain_fingerprint,
+    format_fingerprint_footer,
+    format_signed_name,
+    to_canonical_json,
+)
 from secretariat.features.meetings.minute_book.service.generate_official_documents import (
     MinutesOutputActions,
     check_minutes_signed,
 )
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
-from secretariat.features.meetings.minute_book.service.sign_and_seal import (
-    archive_signed_document,
-    seal_document,
-)
 from secretariat.features.meetings.minutes import queries as minutes_queries
-from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_checks_for_facts
+from secretariat.features.meetings.minutes.documents import build_full_minutes
+from secretariat.features.meetings.minutes.queries import load_annexes, load_checks_for_facts
 from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.pdf.minutes import write_minutes
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import (
     HELD_MEETING_STATES,
     LOCKED_MINUTES,
@@ -40,9 +63,220 @@ from secretariat.features.meetings.rules import (
     awaits_closing,
 )
 from secretariat.features.meetings.service import mark_meeting_ended
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_sealed
+from secretariat.features.meetings.service.base_and_state_checks import (
+    MeetingSealedError,
+    check_minutes_not_sealed,
+    check_minutes_not_signed,
+)
+from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, Resolution
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.printed_list import write_listing
+
+
+class SealUndoError(UserError):
+    """A seal and the data that it covers cannot be undone."""
+
+
+class SignatureUndoError(UserError):
+    """Only the latest signature can be undone."""
+
+
+_SIGNATURE_TABLES = frozenset({Meeting.__tablename__, MeetingMinutes.__tablename__})
+
+
+def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:
+    """Map each table to the ``(column, referenced table)`` pairs that lead to its meeting."""
+    meeting = Meeting.__tablename__
+    paths: dict[str, tuple[tuple[str, str], ...]] = {
+        model.__tablename__: ((column, parent.__tablename__ if parent else meeting),)
+        for model, column, parent in MEETING_TABLES
+    }
+    to_round = ("round_id", ElectionRound.__tablename__)
+    return paths | {
+        MeetingMinutes.__tablename__: (("meeting_id", meeting),),
+        MeetingDocument.__tablename__: (("meeting_id", meeting),),
+        CandidateVotes.__tablename__: (to_round,),
+        BallotMark.__tablename__: (("resolution_id", Resolution.__tablename__), to_round),
+    }
+
+
+_PATHS = _build_paths()
+
+
+def check_replay_allowed(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Reject an undo or redo that changes a sealed or signed meeting.
+
+    Raises ``SealUndoError`` or ``MinutesLockedError``. Undoing the signature itself, stored in the meeting and minutes
+    rows, is allowed.
+    """
+    if signature_changes := [change for change in changes if change.table == SignedDocument.__tablename__]:
+        _check_last_signature(unit.session, signature_changes)
+    for meeting_id, tables in _group_tables_by_meeting(unit.session, changes).items():
+        meeting = unit.session.get(Meeting, meeting_id)
+        if meeting is None:
+            continue
+        try:
+            check_minutes_not_sealed(meeting)
+        except MeetingSealedError as error:
+            raise SealUndoError(error.message, **error.values) from None
+        if not tables & _SIGNATURE_TABLES:
+            check_minutes_not_signed(meeting)
+
+
+def _check_last_signature(session: Session, signature_changes: Sequence[RowChange]) -> None:
+    """Allow undo and redo only at the end of the signature chain.
+
+    There may be several changes, because an erratum can archive legacy minutes with it.
+    """
+    values, last, seal = (
+        signature_changes[0].after or signature_changes[0].before,
+        find_last_signed_document(session),
+        find_last_seal(session),
+    )
+    is_last = last is not None and last.id in {change.first_id for change in signature_changes}
+    is_next = values["previous"] == (last.fingerprint if last else "")
+    if not (is_last or is_next) or values["after_seal"] != (seal.number if seal else 0):
+        raise SignatureUndoError(N_("This signature stays as it is: other minutes were signed or sealed since."))
+
+
+def _group_tables_by_meeting(session: Session, changes: Sequence[RowChange]) -> dict[int, set[str]]:
+    """Return the names of the changed tables by meeting id."""
+    tables: dict[int, set[str]] = {}
+    for change in changes:
+        values = {**(change.before or {}), **(change.after or {})} if change.operation != "block" else {}
+        meeting_id = _find_meeting_id(session, change.table, change.first_id, values)
+        if meeting_id is not None:
+            tables.setdefault(meeting_id, set()).add(change.table)
+    return tables
+
+
+def _find_meeting_id(session: Session, table: str, row_id: int, values: Mapping[str, Any]) -> int | None:
+    if table == Meeting.__tablename__:
+        return row_id
+    columns = Base.metadata.tables[table].c
+    for column, parent_table in _PATHS.get(table, ()):
+        parent_id = values.get(column)
+        if parent_id is None:
+            parent_id = session.scalar(select(columns[column]).where(columns.id == row_id))
+        if parent_id is not None:
+            return _find_meeting_id(session, parent_table, int(parent_id), {})
+    return None
+
+
+KEEP_SEAL = "register.keep_seal"
+_LOCK_SERIES = "signed"  # A counter used only as a lock between workstations.
+
+
+def archive_signed_document(
+    unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, erratum: str = ""
+) -> SignedDocument:
+    """Add the minutes, or an ``erratum``, to the signature chain and store the fingerprinted PDF."""
+    session, kind = unit.session, SealKind.ERRATUM if erratum else SealKind.MINUTES
+    unit.take_number(_LOCK_SERIES)
+    session.flush()
+    session.expire_all()  # Hash the values as the database returns them, which is how they are verified.
+    last, seal = queries.find_last_signed_document(session), queries.find_last_seal(session)
+    previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
+    content = _build_base_content(unit, meeting, kind, last) | {
+        "signed_on": signed_on.isoformat(),
+        "after_seal": after_seal,
+        "quotes": _build_quotes(seal),
+    }
+    draft = load_minutes_draft(session, meeting, today)
+    facts = minutes_queries.load_meeting_facts(session, meeting, now=unit.now, today=today)
+    if erratum:
+        content["text"] = erratum
+        document = build_erratum_document(draft, facts, erratum, queries.load_signed_document_rows(session, meeting)[0])
+    else:
+        content["facts"] = build_meeting_snapshot(session, meeting)
+        del content["facts"]["convocations"]  # A returned convocation can still be handled in the outbox.
+        for name in APPROVAL_COLUMNS:
+            del content["facts"]["minutes"][name]
+        content["annexes"] = [annex.digest for annex in load_annexes(session, meeting.id) if annex.digest]
+        document = replace(build_full_minutes(draft, facts), annexes=load_embedded_annexes(session, meeting.id))
+    text, pdf = to_canonical_json(content), io.BytesIO()
+    fingerprint = compute_chain_fingerprint(previous, text)
+    write_minutes(
+        pdf,
+        replace(
+            document,
+            mark=format_fingerprint_footer(format_signed_name(kind, meeting.reference, signed_on), fingerprint),
+        ),
+    )
+    digest = store_attachment(
+        session, pdf.getvalue(), file_name=f"{meeting.reference}.pdf", media_type="application/pdf"
+    )
+    return unit.add(
+        SignedDocument(
+            meeting_id=meeting.id,
+            kind=kind,
+            signed_on=signed_on,
+            after_seal=after_seal,
+            content=text,
+            previous=previous,
+            fingerprint=fingerprint,
+            pdf_digest=digest,
+        )
+    )
+
+
+def seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, today: date) -> Seal:
+    """Enter a signed document in the minute book under the next number, keeping its signed PDF."""
+    unit.take_number(_LOCK_SERIES)
+    session, number = unit.session, unit.take_number(queries.SERIES)
+    session.flush()
+    session.expire_all()
+    last, is_minutes = queries.find_last_seal(session), document.kind is SealKind.MINUTES
+    title = meeting.title if is_minutes else _("Erratum: {title}", title=meeting.title)
+    content = _build_base_content(unit, meeting, document.kind, last) | {
+        "number": number,
+        "title": title,
+        "sealed_on": today.isoformat(),
+        "pdf": document.pdf_digest,
+        "quotes": _build_quotes(document, queries.find_last_signed_document(session)),
+    }
+    if is_minutes:
+        minutes = build_meeting_snapshot(session, meeting)["minutes"]
+        content["facts"] = {"minutes": {name: minutes[name] for name in APPROVAL_COLUMNS}}
+    previous, text = last.fingerprint if last else "", to_canonical_json(content)
+    unit.set_undo_handler(KEEP_SEAL, number=number)
+    return unit.add(
+        Seal(
+            number=number,
+            meeting_id=meeting.id,
+            kind=document.kind,
+            title=title,
+            content=text,
+            previous=previous,
+            fingerprint=compute_chain_fingerprint(previous, text),
+            pdf_digest=document.pdf_digest,
+            sealed_at=unit.now,
+        )
+    )
+
+
+def _build_base_content(
+    unit: WriteUnit, meeting: Meeting, kind: SealKind, last: Seal | SignedDocument | None
+) -> dict[str, Any]:
+    return {
+        "format": CONTENT_FORMAT,
+        "kind": kind.value,
+        "meeting_id": meeting.id,
+        "reference": meeting.reference,
+        "association": association_queries.load_association_detail(unit.session).name,
+        "previous_pdf": last.pdf_digest if last else "",
+    }
+
+
+def _build_quotes(*documents: Seal | SignedDocument | None) -> dict[str, str]:
+    return {document.fingerprint: document.pdf_digest for document in documents if document is not None}
+
+
+def reject_unsealing(unit: WriteUnit, values: Mapping[str, Any]) -> NoReturn:
+    raise SealUndoError(
+        N_("No. {number} of the register stays: what is sealed is corrected by an erratum, never taken back."),
+        number=values["number"],
+    )
 
 
 class MinutesStateError(UserError):

@@ -19,8 +19,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.committees.documents import build_officers_list
-from secretariat.features.committees.documents.officers_list_pdf import write_officers
+from secretariat.features.committees.documents import build_officers_list, write_officers
 from secretariat.features.committees.queries.officers_and_declarations import (
     build_remaining_bureau_notices,
     build_vacant_office_notices,
@@ -31,19 +30,20 @@ from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.minute_book import queries
-from secretariat.features.meetings.minute_book.documents import build_extract_source_notes
-from secretariat.features.meetings.minute_book.documents.minutes_cover_letters import MinutesLetters
-from secretariat.features.meetings.minute_book.documents.prefecture_filing_guide import build_filing_guide
-from secretariat.features.meetings.minute_book.queries.pdf_annexes import load_embedded_annexes
+from secretariat.features.meetings.minute_book.documents import (
+    MinutesLetters,
+    build_extract_source_notes,
+    build_filing_guide,
+)
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,
     load_minutes_recipients,
     load_post_meeting_tasks,
 )
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
 from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
 from secretariat.features.meetings.minutes.documents import build_certified_extract, build_full_minutes
-from secretariat.features.meetings.minutes.queries import load_meeting_facts
-from secretariat.features.meetings.minutes.queries.draft_and_completeness_checks import load_annexes
+from secretariat.features.meetings.minutes.queries import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
 from secretariat.features.meetings.models import Meeting

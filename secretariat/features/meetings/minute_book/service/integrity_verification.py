@@ -12,7 +12,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.minute_book import queries
-from secretariat.features.meetings.minute_book.queries import workstation_fingerprint_log
+from secretariat.features.meetings.minute_book.queries import load_recorded_fingerprints, record_latest_fingerprint
 from secretariat.features.meetings.minute_book.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
@@ -20,17 +20,15 @@ from secretariat.features.meetings.minute_book.queries.hash_chain import (
 )
 from secretariat.features.meetings.minute_book.rows import EvidenceCheck, MinuteBookVerification
 from secretariat.features.meetings.minute_book.rules import (
+    MIN_FINGERPRINT_DIGITS,
     BrokenLink,
     ChainLink,
-    find_first_broken_link,
-    format_fingerprint,
-)
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import (
-    MIN_FINGERPRINT_DIGITS,
     FingerprintEvidence,
     NoFingerprintError,
     equal_ignoring_whitespace,
     extract_fingerprints,
+    find_first_broken_link,
+    format_fingerprint,
     parse_typed_fingerprint,
 )
 from secretariat.formats.text_extraction import extract_text_and_stamps
@@ -70,11 +68,11 @@ class MinuteBookVerificationActions(BaseService):
 
     def record_fingerprint(self) -> None:
         """Add the latest fingerprint of the file to this workstation's log."""
-        workstation_fingerprint_log.record_latest_fingerprint(self._store)
+        record_latest_fingerprint(self._store)
 
     def reset_fingerprint_log(self) -> None:
         """Restart this workstation's log from the current file, e.g. after restoring a backup on purpose."""
-        workstation_fingerprint_log.record_latest_fingerprint(self._store, reset=True)
+        record_latest_fingerprint(self._store, reset=True)
 
 
 def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
@@ -143,7 +141,7 @@ def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> It
     """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
     digest_by_fingerprint, logged = (
         {link.fingerprint: link.pdf_digest for link in chain_links},
-        workstation_fingerprint_log.load_recorded_fingerprints(session),
+        load_recorded_fingerprints(session),
     )
     gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
     undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()

@@ -1,33 +1,219 @@
-"""Build a meeting's printable minutes, list of decisions and certified extract."""
+"""Build the documents of a meeting's votes and minutes: the PDF content, ballot papers and the table of votes."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_long_date
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
-from secretariat.features.meetings.minutes.documents.votes_csv import build_votes_csv
-from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
-from secretariat.features.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
-from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, MeetingFacts, ResolutionFact
+from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact, escape_markdown_inline
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    ElectionFact,
+    MeetingFacts,
+    ResolutionFact,
+    RoundFact,
+)
 from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
-from secretariat.features.meetings.minutes.rules.number_spelling import spell_year
-from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks, format_short_result
+from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+    FormattedName,
+    format_resolution_ordinal,
+    join_formatted_names,
+    spell_year,
+)
+from secretariat.features.meetings.minutes.rules.vote_text import (
+    build_election_blocks,
+    build_resolution_blocks,
+    format_short_result,
+)
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
+from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.text import OF_MEETING
+from secretariat.features.meetings.text import OF_MEETING, format_vote_count
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
+from secretariat.features.meetings.voting.text import format_proposal_name
 from secretariat.features.members.rules import Gender
+from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 from secretariat.pdf.signature_blocks import DocumentSignatory
+from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
+
+
+class _Count(NamedTuple):
+    """Hold the votes for one ``choice`` on a version, proposal or candidate (``option``), or overall."""
+
+    round: int | None
+    option: str
+    choice: str
+    votes: int | None
+    result: str = ""
+
+
+def build_votes_csv(
+    reference: str, held_on: date, resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]
+) -> EmbeddedFile | None:
+    """Build a CSV attachment of vote totals, without individual choices; None if there is no vote."""
+    lines = [
+        (resolution.number, resolution.title, count._replace(result=count.result or _(resolution.state.label)))
+        for resolution in resolutions
+        for count in _iter_resolution_counts(resolution)
+    ] + [
+        (None, election.title, count)
+        for election in elections
+        for round_ in election.rounds
+        for count in _iter_round_counts(round_)
+    ]
+    if not lines:
+        return None
+    headers = (
+        _("Meeting"),
+        _("Date"),
+        _("No."),
+        pgettext("statement", "Subject"),
+        pgettext("statement", "Round"),
+        _("Proposal or candidate"),
+        pgettext("statement", "Choice"),
+        _("Votes"),
+        _("Result of the vote"),
+    )
+    rows = [(reference, held_on, number, title, *count) for number, title, count in lines]
+    return EmbeddedFile("votes.csv", "text/csv", _("Statement of votes"), build_csv_bytes(headers, rows))
+
+
+def _iter_resolution_counts(fact: ResolutionFact) -> Iterator[_Count]:
+    for stage, figures in fact.rounds:
+        yield from _iter_tally_counts(stage, figures.tally, figures.ranking.retained if figures.ranking else "")
+    if not fact.stage.tally_keys and fact.tally is not None:
+        yield from _iter_tally_counts(fact.stage, fact.tally, "")
+    elif not fact.rounds:
+        yield _Count(None, "", "", None)
+
+
+def _iter_tally_counts(stage: VoteStage, tally: VoteTally, retained: str) -> Iterator[_Count]:
+    for letter in stage.letters if stage.tally_keys else "":
+        labels = (
+            stage.question.mentions if stage.voting_method is VotingMethod.MENTIONS else (_(BallotChoice.FOR.label),)
+        )
+        result = pgettext("proposal", "Retained") if letter == retained else pgettext("proposal", "Not retained")
+        for label, votes in zip(labels, stage.get_profile(tally, letter), strict=True):
+            yield _Count(stage.number, f"{letter}. {stage.question.get_proposal_text(letter)}", label, votes, result)
+    for choice in BallotChoice:
+        if not stage.tally_keys or choice not in (BallotChoice.FOR, BallotChoice.AGAINST):
+            yield _Count(
+                stage.number, stage.letters if stage.is_final else "", _(choice.label), tally.get_votes(choice)
+            )
+
+
+def _iter_round_counts(round_: RoundFact) -> Iterator[_Count]:
+    for candidate in round_.candidates:
+        result = pgettext("statement", "Obtains a seat") if candidate.is_elected else ""
+        yield _Count(round_.number, candidate.who.text, _(BallotChoice.FOR.label), candidate.votes, result)
+        if round_.is_approved:
+            yield _Count(round_.number, candidate.who.text, _(BallotChoice.AGAINST.label), candidate.against, result)
+    yield _Count(round_.number, "", _(BallotChoice.BLANK.label), round_.blank_count)
+    yield _Count(round_.number, "", _(BallotChoice.NULL.label), round_.null_count)
+    yield _Count(round_.number, "", pgettext("statement", "All ballots"), round_.ballot_count)
+
+
+def build_resolution_ballots(
+    draft: MinutesDraft, resolutions: Sequence[ResolutionFact], votes: Sequence[int]
+) -> tuple[PrintedBallot, ...]:
+    """Build one ballot per resolution and voter; ``votes`` gives each voter's weight, printed on it."""
+    return tuple(
+        replace(ballot, notice=_("This paper is worth {votes}.", votes=format_vote_count(weight)))
+        for ballot in (_build_ballot(draft, resolution) for resolution in resolutions)
+        for weight in votes
+    )
+
+
+def _build_ballot(draft: MinutesDraft, fact: ResolutionFact) -> PrintedBallot:
+    ballot = PrintedBallot(
+        heading=_format_heading(draft),
+        title=_(
+            "{resolution}: {title}",
+            resolution=capitalise_first(format_resolution_ordinal(fact.number)),
+            title=fact.title,
+        ),
+        choices=(_("For"), _("Against"), _("Abstention")),
+        notes=(_("A paper without a cross is blank; one with several crosses is null."),),
+    )
+    stage = fact.stage
+    if fact.election is not None:
+        return replace(
+            ballot, lead=_("One vote for all: {names}.", names=join_formatted_names(fact.election.candidates))
+        )
+    if stage.is_final:
+        return replace(ballot, lead=_format_proposals(stage)[0])
+    if stage.voting_method is VotingMethod.VERSIONS:
+        return replace(ballot, choices=(*_format_proposals(stage), _("Abstention")), has_texts=True)
+    if stage.voting_method is VotingMethod.MENTIONS:
+        question = stage.question
+        missing = (
+            _("A paper on which a mention is missing is null.")
+            if question.missing_is_null
+            else _("A proposal without a mention counts as “{mention}”.", mention=question.mentions[-1])
+        )
+        notes = (_("Tick one mention for each proposal; a paper without a cross is blank."), missing)
+        return replace(ballot, choices=_format_proposals(stage), answers=question.mentions, has_texts=True, notes=notes)
+    return ballot
+
+
+def _format_proposals(stage: VoteStage) -> tuple[str, ...]:
+    question = stage.question
+    return tuple(
+        _(
+            "{proposal}: {text}",
+            proposal=format_proposal_name(question.way, letter),
+            text=question.get_proposal_text(letter),
+        )
+        for letter in stage.letters
+    )
+
+
+def build_election_ballots(
+    draft: MinutesDraft,
+    title: str,
+    names: Sequence[str],
+    seats: int,
+    votes: Sequence[int],
+    *,
+    name_limit: int,
+    kind: ElectionKind,
+) -> tuple[PrintedBallot, ...]:
+    """Build one election ballot per weight in ``votes``, with names to tick or yes/no boxes (AG-27)."""
+    ballot = PrintedBallot(heading=_format_heading(draft), title=title, choices=tuple(names))
+    notice_parts = [ngettext("One seat to fill", "{count} seats to fill", seats)]
+    if kind is ElectionKind.APPROVAL:
+        notes = (
+            _("Tick yes or no for each candidate; a line without a cross gives no opinion."),
+            _("Those who have more yes than no are elected, up to the number of seats."),
+        )
+        ballot = replace(ballot, answers=(_("Yes"), _("No")), notes=notes)
+    elif kind is ElectionKind.LIST:
+        ballot = replace(ballot, has_texts=True, notes=(_("Tick one list; a ballot with several crosses is null."),))
+    else:
+        notice_parts.append(ngettext("one name at most", "{count} names at most", name_limit))
+        null = ngettext(
+            "A ballot with more than one name is null; one without a name is blank.",
+            "A ballot with more than {count} names is null; one with fewer is valid.",
+            name_limit,
+        )
+        ballot = replace(ballot, notes=(null,))
+    return tuple(replace(ballot, notice=" · ".join((*notice_parts, format_vote_count(weight)))) for weight in votes)
+
+
+def _format_heading(draft: MinutesDraft) -> str:
+    meeting = draft.meeting
+    return f"{draft.association.name} · {meeting.title} · {format_date(meeting.held_on)}"
 
 
 def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts) -> MinutesContent:

@@ -14,15 +14,15 @@ from secretariat.features.meetings.documents.minutes_and_attendance_sheet import
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.minutes.documents import build_minutes_signatories
-from secretariat.features.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.presence_and_proxy_periods import (
+from secretariat.features.meetings.minutes.queries.attendance import (
+    AttendanceTimeline,
     MeetingTimeSpan,
     ProxyPeriod,
     compute_presence_spans,
     compute_proxy_periods,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
+from secretariat.features.meetings.minutes.rules.names_and_numbers import prefix_with_of
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules import AttendanceStatus

@@ -16,7 +16,7 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
-from secretariat.features.meetings.minutes.rules.name_formatting import (
+from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     FormattedName,
     build_formatted_name,
     join_formatted_names,

@@ -16,10 +16,8 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.candidate_withdrawals import find_round_withdrawals
+from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, QuorumTracker
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
-from secretariat.features.meetings.minutes.queries.quorum_change_tracker import QuorumTracker
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     CandidateFact,
     CollegeFact,
@@ -29,7 +27,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
+from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting.models import (
     BallotMark,
@@ -74,6 +72,36 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     deserialize_fraction,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+
+
+def find_round_withdrawals(
+    candidates: Iterable[Candidate], record: ElectionRound, following: ElectionRound | None
+) -> tuple[list[Candidate], list[Candidate]]:
+    """Return (winners that declined, candidates that withdrew) between a round and the next."""
+    all_withdrawn = [
+        candidate
+        for candidate in candidates
+        if candidate.election_id == record.election_id and candidate.withdrawn_at is not None
+    ]
+    dropped_ids = _get_contender_ids(record) - _get_contender_ids(following)
+    withdrawn = [
+        candidate for candidate in all_withdrawn if candidate.elected_in is None and candidate.id in dropped_ids
+    ]
+    return [candidate for candidate in all_withdrawn if _has_declined(candidate, record, following)], withdrawn
+
+
+def _has_declined(candidate: Candidate, record: ElectionRound, following: ElectionRound | None) -> bool:
+    at, elected_in = candidate.withdrawn_at, candidate.elected_in
+    if at is None or elected_in is None or elected_in > record.number:
+        return False
+    return (elected_in == record.number or at >= record.opened_at) and (following is None or at < following.opened_at)
+
+
+def _get_contender_ids(record: ElectionRound | None) -> set[int]:
+    """Return the ids of the candidates of a closed round."""
+    figures: dict[str, Any] = (record.figures if record is not None else None) or {}
+    return {*figures.get("elected", ()), *figures.get("staying", ())}
+
 
 _MAX_NAMES = 20
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

@@ -12,6 +12,11 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    CONVOCATION_CHANNEL_PHRASES,
+    VERBAL_CONVOCATION_PHRASE,
+    format_external_convocation,
+)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,
@@ -24,13 +29,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
-from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
-from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
-    CONVOCATION_CHANNEL_PHRASES,
-    VERBAL_CONVOCATION_PHRASE,
-    format_external_convocation,
-)
-from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks
+from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
+from secretariat.features.meetings.minutes.rules.vote_text import build_resolution_blocks
 from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 

@@ -11,9 +11,15 @@ from zoneinfo import ZoneInfo
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
-from secretariat.features.meetings.minutes.rules.election_text import build_election_blocks
-from secretariat.features.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    build_agenda_blocks,
+    build_attendance_blocks,
+    build_closing_blocks,
+    build_opening_blocks,
+    format_markdown_heading,
+    format_movement_sentence,
+    format_suspension,
+)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,
@@ -22,6 +28,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     has_references,
 )
 from secretariat.features.meetings.minutes.rules.markdown_escaping import (
+    escape_fact,
     escape_markdown_block,
     escape_markdown_inline,
     escape_markdown_lines,
@@ -35,15 +42,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     NoteFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
-    build_agenda_blocks,
-    build_attendance_blocks,
-    build_closing_blocks,
-    build_opening_blocks,
-    format_markdown_heading,
-    format_suspension,
-)
-from secretariat.features.meetings.minutes.rules.resolution_text import build_resolution_blocks
+from secretariat.features.meetings.minutes.rules.vote_text import build_election_blocks, build_resolution_blocks
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
 from secretariat.features.meetings.voting.rules.enums import ResolutionState

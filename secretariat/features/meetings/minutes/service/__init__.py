@@ -11,15 +11,19 @@ from secretariat.core.text_normalization import build_full_text_key
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes import queries
-from secretariat.features.meetings.minutes.documents import build_decisions_listing
-from secretariat.features.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
-from secretariat.features.meetings.minutes.documents.printable_ballots import (
+from secretariat.features.meetings.minutes.documents import (
+    build_decisions_listing,
     build_election_ballots,
     build_resolution_ballots,
 )
-from secretariat.features.meetings.minutes.queries import draft_and_completeness_checks
-from secretariat.features.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
-from secretariat.features.meetings.minutes.queries.meeting_list_search_texts import iter_meeting_texts
+from secretariat.features.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
+from secretariat.features.meetings.minutes.queries import (
+    iter_meeting_texts,
+    load_minutes_checks,
+    load_minutes_page,
+    load_rendered_minutes,
+)
+from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
@@ -28,8 +32,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
     ProceedingsCorrectionActions,
 )
-from secretariat.features.meetings.minutes.service.resolution_and_mandate_corrections import VoteCorrectionActions
-from secretariat.features.meetings.minutes.service.vote_count_corrections import RecountActions
+from secretariat.features.meetings.minutes.service.vote_corrections import RecountActions, VoteCorrectionActions
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.printed_ballots import write_ballots_pdf
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
@@ -64,25 +67,19 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         """Load all the data of the minutes editor except the typed text."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return draft_and_completeness_checks.load_minutes_page(
-                unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
-            )
+            return load_minutes_page(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def rendered_minutes(self, meeting_id: int) -> str:
         """Load a meeting's minutes as they would be signed now, with the facts written out."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return draft_and_completeness_checks.load_rendered_minutes(
-                unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
-            )
+            return load_rendered_minutes(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def checks(self, meeting_id: int) -> tuple[MinutesCheck, ...]:
         """Check the saved minutes for required content and return all checks (AG-34, AG-38)."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return draft_and_completeness_checks.load_minutes_checks(
-                unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
-            )
+            return load_minutes_checks(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def facts(self, meeting_id: int) -> MeetingFacts:
         """Load the recorded facts of a meeting, for use in minutes and other documents."""

@@ -22,11 +22,11 @@ from secretariat.features.meetings.live_meeting.models import (
 )
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
+from secretariat.features.meetings.live_meeting.service import save_final_attendance
 from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import (
     NotOnRollError,
     RemoteAttendanceForbiddenError,
 )
-from secretariat.features.meetings.live_meeting.service.attendance_list_at_closing import save_final_attendance
 from secretariat.features.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     format_meeting_local_time,

@@ -13,6 +13,7 @@ from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minutes import queries
 from secretariat.features.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
+from secretariat.features.meetings.minutes.rules.attendance_text import format_external_convocation
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
     TextMergeResult,
     join_paragraphs,
@@ -30,11 +31,9 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
-from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import format_external_convocation
 from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
 from secretariat.features.meetings.rules import MinutesState
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
 
 
 class DuplicateAnnexError(UserError):

@@ -8,8 +8,7 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_fraction
-from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
-from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
+from secretariat.features.meetings.minutes.rules.names_and_numbers import prefix_with_of, spell_fraction_with_article
 from secretariat.features.meetings.statutes.rules import UNSPECIFIED, BlankValue, SentenceBlank
 
 _NUMBER_PATTERNS = {

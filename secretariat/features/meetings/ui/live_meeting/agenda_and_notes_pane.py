@@ -15,7 +15,7 @@ from secretariat.features.meetings.ui.live_meeting import attendance_and_results
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.meetings.voting.text.multi_option_vote_results import format_voting_method
+from secretariat.features.meetings.voting.text import format_voting_method
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (

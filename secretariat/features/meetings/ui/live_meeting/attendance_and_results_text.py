@@ -25,7 +25,7 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.features.meetings.voting.text.multi_option_vote_results import format_short_outcome
+from secretariat.features.meetings.voting.text import format_short_outcome
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.meetings.text import format_reasons, join_clauses
-from secretariat.features.meetings.ui.live_meeting.data_loader import ElectionRoundPreview
+from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome, keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind

@@ -2,32 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
-from secretariat.features.meetings.ui.live_meeting.data_loader import ElectionRoundPreview
-from secretariat.features.meetings.ui.live_meeting.election_advance_vote_merging import (
-    add_advance_votes,
-    fill_round_fields,
-)
-from secretariat.features.meetings.ui.live_meeting.election_status_text import (
-    assess_round_counts,
-    find_tie_needing_birth_dates,
-    format_advance_ballots_hint,
-    format_elected_names,
-    format_mandates_end,
-    format_round_summary,
-    format_seats_filled,
-    format_vacant_seats,
-)
-from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     build_candidates_link,
@@ -39,7 +29,7 @@ from secretariat.features.meetings.ui.live_meeting.resolution_card import (
 )
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.rows import ElectionRow, RoundRow, VoterRow
+from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
     keeps_seat,
@@ -54,12 +44,183 @@ from secretariat.features.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.features.meetings.voting.text import format_round_explanation
+from secretariat.features.members.rules import Gender
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+
+
+def assess_round_counts(
+    ballots: int,
+    expressed: int,
+    votes: Sequence[int],
+    *,
+    present: int,
+    marked: int,
+    preview: ElectionRoundPreview | None,
+    is_approved: bool = False,
+    asks_age: bool = False,
+) -> tuple[bool, str, str, str]:
+    """Check the counts of an open round and return ``(can close, tone, message, detail)``.
+
+    ``votes`` has one total per candidate (yes plus no in an approval election). ``marked`` is the number of votes
+    ticked on the voter list.
+    """
+    if not ballots:
+        return False, "neutral", _("Round open"), _("Type the ballots, then the votes of each candidate.")
+    if ballots > present:
+        text = _("{ballots} ballots for {present} votes present: count again.", ballots=ballots, present=present)
+        return False, "warn", text, ""
+    if expressed < 0:
+        return False, "warn", _("More blank and null ballots than ballots: count again."), ""
+    if max(votes, default=0) > expressed:
+        return False, "warn", _("A candidate has more votes than were cast: count again."), ""
+    if preview is not None and preview.obstacle:
+        return False, "warn", preview.obstacle, ""
+    if asks_age:
+        return False, "warn", _("As many votes for the last seat: the eldest is elected."), _("Ask who that is.")
+    if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
+        if preview.outcome.tie.may_wait:
+            return True, "warn", _("A tie: draw lots, or vote again."), ""
+        return False, "warn", _("As many votes for the last seat: draw lots."), ""
+    if marked and ballots > marked:
+        text = _(
+            "{ballots} ballots for {marked} on the list of those who voted: count again.",
+            ballots=ballots,
+            marked=format_vote_count(marked),
+        )
+        return True, "warn", text, _("The round can be closed all the same.")
+    if sum(votes) < expressed and not is_approved:
+        text = _(
+            "The candidates have {total} in all, for {cast} cast: count again.",
+            total=format_vote_count(sum(votes)),
+            cast=expressed,
+        )
+        return True, "warn", text, _("The round can be closed all the same.")
+    missing = present - ballots
+    detail = ngettext("{count} vote present is not in the box.", "{count} votes present are not in the box.", missing)
+    return True, "info", _("The counts agree"), detail if missing else ""
+
+
+def find_tie_needing_birth_dates(
+    election: ElectionRow, preview: ElectionRoundPreview | None
+) -> tuple[CandidateRow, ...]:
+    """Return the tied candidates if the eldest wins and a birth date is missing, else nothing."""
+    tie = preview.outcome.tie if preview is not None and preview.outcome is not None else None
+    tied = tuple(
+        candidate for candidate in election.candidates if tie is not None and candidate.id in tie.contender_ids
+    )
+    return (
+        tied if election.tie_break is TieBreak.OLDEST and any(candidate.born_on is None for candidate in tied) else ()
+    )
+
+
+def format_round_summary(election: ElectionRow, expressed: int, present: int, *, is_absolute: bool) -> str:
+    """State the votes cast, the majority required and the votes present in an open round."""
+    values = {"votes": format_vote_count(expressed), "present": format_vote_count(present)}
+    if election.kind is ElectionKind.APPROVAL:
+        return ngettext(
+            "{count} valid ballot. {present} present.",
+            "{count} valid ballots. {present} present.",
+            expressed,
+            present=values["present"],
+        )
+    if is_absolute:
+        return _("{votes} cast; absolute majority: {needed}. {present} present.", needed=expressed // 2 + 1, **values)
+    return _("{votes} cast; relative majority: the most votes win. {present} present.", **values)
+
+
+def format_advance_ballots_hint(round_: RoundRow | None) -> str:
+    """State how many advance ballots are added to the room count; empty if there are none."""
+    if round_ is None or not round_.online_ballots:
+        return ""
+    return ngettext(
+        "Type the room alone: {count} ballot cast in advance is added.",
+        "Type the room alone: {count} ballots cast in advance are added.",
+        round_.online_ballots,
+    )
+
+
+def format_seats_filled(election: ElectionRow, filled: int) -> tuple[str, str, str]:
+    """Return ``(tone, title, detail)`` for the seats filled, e.g. « 3 élus, 1 siège vacant »."""
+    elected, months = ngettext("{count} is elected", "{count} are elected", filled), election.term_months
+    if filled < election.seats:
+        vacant = ngettext("{count} seat vacant", "{count} seats vacant", election.seats - filled)
+        return "warn", f"{elected}, {vacant}", format_mandates_end(election) if filled else ""
+    if months and not months % 12:
+        elected = ngettext("{elected} for one year", "{elected} for {count} years", months // 12, elected=elected)
+    return "ok", elected, format_mandates_end(election)
+
+
+def format_mandates_end(election: ElectionRow) -> str:
+    """State when the mandates of the elected candidates end, or that no end is set."""
+    if election.ends_on is None:
+        return _("No end is set to these mandates.")
+    return _("Mandates until {date}.", date=format_date(election.ends_on))
+
+
+def format_elected_names(election: ElectionRow) -> str:
+    """List the candidates elected so far."""
+    names = [candidate.name for candidate in election.candidates if keeps_seat(candidate)]
+    if not names:
+        return _("Nobody is elected yet") if election.needs_next else _("Nobody is elected")
+    if all(candidate.gender is Gender.WOMAN for candidate in election.candidates if keeps_seat(candidate)):
+        return ngettext(
+            "Woman elected: {names}", "Women elected: {names} ({count})", len(names), names=", ".join(names)
+        )
+    return ngettext("Elected: {names}", "Elected: {names} ({count})", len(names), names=", ".join(names))
+
+
+def format_vacant_seats(election: ElectionRow) -> str:
+    """State how many seats remain vacant; empty if none does."""
+    text = ngettext("{count} seat stays vacant.", "{count} seats stay vacant.", election.vacant)
+    return text if election.vacant > 0 else ""
+
+
+def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[int]) -> RecordRound:
+    """Add an open round's advance votes to the room counts, dropping those for other candidates."""
+    if round_.state is not RoundState.OPEN:
+        return room
+    online = round_.online
+
+    def merge(room_votes: Mapping[int, int], advance_votes: Mapping[int, int]) -> dict[int, int]:
+        totals = Counter(room_votes)
+        totals.update({id_: votes for id_, votes in advance_votes.items() if id_ in candidate_ids})
+        return dict(totals)
+
+    return replace(
+        room,
+        ballot_count=room.ballot_count + online.ballot_count,
+        blank_count=room.blank_count + online.blank_count,
+        null_count=room.null_count + online.null_count,
+        votes=merge(room.votes, online.votes),
+        against=merge(room.against, online.against),
+    )
+
+
+def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
+    """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
+    is_open, now = saved.state is RoundState.OPEN, typed.flatten_counts()
+    numbers = copy_fields(RecordRound, saved, round_id=saved.id).flatten_counts()
+    online = copy_fields(RecordRound, saved.online, round_id=saved.id).flatten_counts() if is_open else {}
+    before = typed.before.flatten_counts() if typed.before is not None and is_open else now
+    valid = saved.ballot_count - saved.blank_count - saved.null_count
+    for key, field in fields.items():
+        total, is_candidate = numbers.get(key), isinstance(key, int) and key > 0
+        room = max((total or 0) - online.get(key, 0), 0)
+        if now.get(key) != before.get(key):
+            continue
+        if is_candidate and not (is_open and saved.online_ballots):
+            field.setText("" if total is None else str(total))
+        elif not is_open:
+            field.setText(str(total or 0) if isinstance(key, str) or -key in saved.votes else "")
+        elif typed.before is None or field.number != room:  # Keep a typed zero.
+            has_every_yes = isinstance(key, int) and 0 < valid == saved.votes.get(-key)
+            field.setText(str(room) if room or has_every_yes else "")
+
 
 AUTOSAVE_DELAY_MS = 700
 

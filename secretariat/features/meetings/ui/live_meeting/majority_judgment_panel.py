@@ -10,20 +10,16 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import VoteBreakdownCell
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
     CountGroup,
     VoteCountEntryModel,
 )
-from secretariat.features.meetings.ui.live_meeting.vote_counts_by_college_editor import VoteBreakdownCell
 from secretariat.features.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.majority_judgment import compute_majority_grade
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
-from secretariat.features.meetings.voting.text.multi_option_vote_results import (
-    VoteResult,
-    explain_majority_judgment,
-    format_belenios_ranking,
-)
+from secretariat.features.meetings.voting.text import VoteResult, explain_majority_judgment, format_belenios_ranking
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (

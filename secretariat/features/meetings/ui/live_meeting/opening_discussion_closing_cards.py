@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Collection
+
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.text_normalization import is_name_prefix, is_same_name, name_key, split_words
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
@@ -14,12 +18,10 @@ from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
-from secretariat.features.meetings.ui.live_meeting.officer_name_completion import complete_names, find_incomplete_names
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
 from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -34,6 +36,37 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+_NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
+
+
+def complete_name(typed: str, known_names: Collection[str]) -> str:
+    """Expand a partial name to the only known name that matches, else return it as typed.
+
+    Two capitalised words only get their case and accents fixed: Paul Martin is not Jean-Paul Martin. In lower case each
+    word may be a prefix: « celine jar ».
+    """
+    typed = typed.strip()
+    matches = {name for name in known_names if name_key(name) == name_key(typed)}
+    matches = matches or {name for name in known_names if is_same_name(typed, name)}
+    if not matches and len(typed.split()) == 1 and len(name_key(typed)) >= 3:
+        matches = {name for name in known_names if is_name_prefix(typed, name)}
+    if not matches and typed.islower() and len(prefixes := split_words(typed)) > 1:
+        words_by_name = {name: split_words(name) for name in known_names if len(split_words(name)) == len(prefixes)}
+        matches = {name for name, name_words in words_by_name.items() if all(map(str.startswith, name_words, prefixes))}
+    return matches.pop() if len(matches) == 1 else typed
+
+
+def complete_names(typed: str, known_names: Collection[str]) -> str:
+    """Complete each partial name in a typed list, keeping the separators."""
+    parts = _NAME_SEPARATOR.split(typed.strip())
+    parts[::2] = [complete_name(name, known_names) for name in parts[::2]]
+    return "".join(parts)
+
+
+def find_incomplete_names(typed: str) -> list[str]:
+    """Return the names in a typed list that have a single word or no capital letter."""
+    return [name for name in _NAME_SEPARATOR.split(typed.strip())[::2] if len(name.split()) == 1 or name.islower()]
 
 
 class OpeningCard(CardPanel):

@@ -7,10 +7,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.db.change_feed import Changes
-from secretariat.features.meetings.ui.live_meeting.checkin_and_lifecycle_actions import LiveMeetingActions
+from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingActions
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import get_choice_keys
-from secretariat.features.meetings.ui.live_meeting.vote_counts_by_college_editor import VoteBreakdownCell
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import VoteBreakdownCell, get_choice_keys
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.context import UiContext

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 from secretariat.core.i18n import _
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import format_point_status
-from secretariat.features.meetings.ui.live_meeting.election_status_text import format_elected_names
+from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
@@ -27,7 +27,7 @@ from secretariat.features.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.text.multi_option_vote_results import (
+from secretariat.features.meetings.voting.text import (
     format_majority_grade,
     format_outcome_title,
     format_unexpressed_votes,

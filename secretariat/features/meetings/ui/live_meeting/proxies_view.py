@@ -16,18 +16,17 @@ from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_time
-from secretariat.core.text_normalization import search_key
+from secretariat.core.locale_formatting import format_date, format_short_date, format_time
+from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
 from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, PROXY_STATUS_LABELS, ProxyStatus
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
+from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
@@ -38,8 +37,72 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
+
+COUNTING_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED})
+_TONES = {
+    ProxyStatus.COUNTS: ("ok", "done"),
+    ProxyStatus.EXPECTED: ("ok", "wait"),
+    ProxyStatus.IN_POT: ("warn", "act"),
+    ProxyStatus.TO_REASSIGN: ("warn", "act"),
+    ProxyStatus.SUSPENDED: ("info", "wait"),
+    ProxyStatus.FALLEN: ("neutral", "none"),
+    ProxyStatus.WITHDRAWN: ("neutral", "none"),
+    ProxyStatus.REPLACED: ("neutral", "none"),
+}
+
+
+def _format_holder(row: ProxyRow) -> str:
+    return row.holder or _("Blank")
+
+
+def build_proxy_columns() -> tuple[TableColumn, ...]:
+    """Build the columns of the proxies table: giver, holder, date and status."""
+    return (
+        TableColumn(
+            key="giver",
+            title=lambda: _("Gives the proxy"),
+            kind="two_lines",
+            width=220,
+            min_width=160,
+            stretch=2,
+            second=lambda row: " · ".join(
+                part for part in (row.giver_number, format_vote_count(row.giver_votes)) if part
+            ),
+            sort=lambda row: row.sort_key,
+        ),
+        TableColumn(
+            key="holder",
+            title=lambda: _("Votes with it"),
+            text=_format_holder,
+            kind="two_lines",
+            width=200,
+            min_width=160,
+            stretch=2,
+            second=lambda row: _("named: {name}", name=row.original_holder) if row.original_holder else "",
+        ),
+        TableColumn(
+            key="dated",
+            title=lambda: _("Dated"),
+            text=lambda row: format_short_date(row.dated_on) if row.dated_on else "",
+            sort=lambda row: str(row.dated_on or ""),
+            width=116,
+        ),
+        TableColumn(
+            key="standing",
+            title=lambda: pgettext("proxy", "Standing"),
+            text=lambda row: capitalise_first(_(PROXY_STATUS_LABELS[row.standing])),
+            kind="pill",
+            width=300,
+            max_width=300,
+            stretch=1,
+            tone=lambda row: _TONES.get(row.standing, ("bad", "act"))[0],
+            sign=lambda row: _TONES.get(row.standing, ("bad", "act"))[1],
+        ),
+    )
+
 
 _NARROW_WIDTH, _MIN_TABLE_HEIGHT = 820, 176
 _UNFINISHED = N_("This scan was not taken: finish the proxy that is begun, then scan again.")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
@@ -12,17 +12,84 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
 from secretariat.features.meetings.text import format_no_vote
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.electoral_roll_correction_panel import RollCorrectionPanel
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
-from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, divider_line, label, row
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
+from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.charts import Gauge, Legend
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+
+class RollCorrectionPanel(QWidget):
+    """Offer to correct the roll for a member without a vote, then ask for the reason and the votes."""
+
+    vote_granted = Signal(int, str, int)
+    begun = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._elector: Elector | None = None
+        self.is_frozen = False
+        self.explanation = label("", "small", wrap=True)
+        self.start_button = button(_("Correct the roll…"), "link", icon="edit", compact=True, on=self.begin)
+        self.reason = QLineEdit()
+        self.reason.setAccessibleName(_("Why the roll is corrected"))
+        self.votes = VoteCountField(_("Votes held"))
+        self.record = button(_("Give a vote"), "primary", on=self._submit)
+        self._form = wrap_layout(
+            column(
+                label(_("Why the roll is corrected"), "small"),
+                self.reason,
+                row(label(_("Votes held")), self.votes, None, self.record),
+                spacing=6,
+            )
+        )
+        self.setLayout(column(self.explanation, row(self.start_button, None), self._form, spacing=4))
+        self.reason.textChanged.connect(lambda _text: self._update_button())
+        self.votes.textChanged.connect(lambda _text: self._update_button())
+        self.reason.returnPressed.connect(self._submit)
+        self.votes.moved.connect(lambda _field, by: self._submit() if by > 0 else self.reason.setFocus())
+        self.show_for(None)
+
+    @property
+    def is_form_open(self) -> bool:
+        return not self._form.isHidden()
+
+    def show_for(self, elector: Elector | None) -> None:
+        """Show the roll correction link for a member without a vote; hide the panel otherwise."""
+        self._elector = elector if elector is not None and not elector.may_vote else None
+        self._form.hide()
+        self.start_button.show()
+        self.setVisible(self._elector is not None)
+        if self._elector is not None:
+            text = format_no_vote(self._elector.reasons)
+            if self.is_frozen:  # A payment recorded after freezing does not change the roll.
+                text = _("{reason} when the roll was frozen", reason=text)
+            self.explanation.setText(_("{name}: {reason}", name=self._elector.name, reason=text))
+
+    def begin(self) -> None:
+        """Open the form for the reason and the number of votes."""
+        if self._elector is not None:
+            self.explanation.setText(_("{name}: a payment is typed apart, under “Dues”.", name=self._elector.name))
+        self.start_button.hide()
+        self._form.show()
+        self.reason.setText(_("Dues paid at the door"))
+        self.votes.setText("1")
+        self.begun.emit()
+        self.reason.setFocus()
+        self.reason.selectAll()
+
+    def _update_button(self) -> None:
+        self.record.setEnabled(bool(self.reason.text().strip()) and self.votes.number > 0)
+
+    def _submit(self) -> None:
+        if self._elector is not None and self.record.isEnabled():
+            self.vote_granted.emit(self._elector.party_id, self.reason.text().strip(), self.votes.number)
+
 
 WIDTH = 336
 GAUGE_WIDTH, SMALL_GAUGE_WIDTH = 226, 140

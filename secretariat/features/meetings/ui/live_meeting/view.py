@@ -13,7 +13,6 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaColumn
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import CurrentItemPane
-from secretariat.features.meetings.ui.live_meeting.data_loader import LiveMeetingData, load_live_meeting_data
 from secretariat.features.meetings.ui.live_meeting.header_and_key_hints import (
     KeyHintsStrip,
     LiveMeetingHeader,
@@ -21,13 +20,15 @@ from secretariat.features.meetings.ui.live_meeting.header_and_key_hints import (
 )
 from secretariat.features.meetings.ui.live_meeting.meeting_state import (
     AgendaPoint,
+    LiveMeetingData,
     LiveMeetingState,
     build_agenda_points,
+    load_live_meeting_data,
 )
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
 from secretariat.features.meetings.ui.live_meeting.quorum_and_checkin_pane import MeetingCheckInPanel, PresenceColumn
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector

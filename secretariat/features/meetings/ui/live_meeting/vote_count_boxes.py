@@ -1,38 +1,51 @@
-"""Show one count box per choice of a vote, edited with digits or with + and −."""
+"""Edit the counts of a vote: one box per choice, or a table by participation mode or by college."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
-from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.text import join_clauses
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel, VoteResultPreview
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
+    UNGROUPED,
+    CountGroup,
+    VoteCountEntryModel,
+    VoteResultPreview,
+)
 from secretariat.features.meetings.ui.shared.vote_text import format_tally
-from secretariat.features.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import (
+    CHOICE_LABELS,
+    VOTE_CHANNEL_LABELS,
+    BallotChoice,
+    VoteChannel,
+    VotingMethod,
+)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
-from secretariat.features.meetings.voting.text.multi_option_vote_results import (
-    format_proposal_counts,
-    format_proposal_name,
-    format_version_share,
-)
+from secretariat.features.meetings.voting.text import format_proposal_counts, format_proposal_name, format_version_share
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
-from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, VoteCountField, get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
+    ThemedIcon,
     clear_layout,
     column,
+    divider_line,
     icon_button,
     label,
     row,
     set_layout_spacing,
     show_added_widgets,
+    wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 CHOICE_COLORS = {
     BallotChoice.FOR: "ok_fill",
@@ -330,3 +343,125 @@ class CountsPanel(QWidget):
                 self._blank_null_row.addWidget(box, 1)
         self.set_compact(self._is_compact)
         show_added_widgets(self._main)
+
+
+_ICONS = {
+    VoteChannel.ROOM: ("user", "ok"),
+    VoteChannel.REMOTE: ("video", "info"),
+    VoteChannel.PROXY: ("sign", "plum"),
+    VoteChannel.ELECTRONIC: ("globe", "info"),
+    VoteChannel.POSTAL: ("mail", "neutral"),
+}
+
+
+class VoteBreakdownCell(VoteCountField):
+    """Edit the count of one choice in one group of voters."""
+
+    changed = Signal(object, object, int)
+
+    def __init__(self, group: CountGroup, choice: BallotChoice | str, name: str) -> None:
+        super().__init__(name, 64)
+        self._group, self.choice = group, choice
+        self.textEdited.connect(lambda text: self.changed.emit(self._group, self.choice, int(text or 0)))
+
+    def show_votes(self, votes: int | None) -> None:
+        """Show a count unless the user is editing the cell; None clears it."""
+        if not self.hasFocus() or votes is None:
+            self.setText("" if votes is None else str(votes))
+
+
+class VoteBreakdownTable(CardPanel):
+    """Show a row per group and a column per choice. Emits ``ended`` on Enter in the last cell."""
+
+    changed = Signal(object, object, int)
+    ended = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(margins=(16, 8, 16, 8), spacing=0, parent=parent)
+        self._grid = QGridLayout()
+        set_layout_spacing(self._grid, spacing=0)
+        self._grid.setHorizontalSpacing(12)
+        self._grid.setVerticalSpacing(3)
+        self.add(self._grid)
+        self._cells: dict[tuple[CountGroup, BallotChoice | str], VoteBreakdownCell] = {}
+        self._votes: dict[CountGroup, QLabel] = {}
+        self._layout_key: tuple[object, ...] = ()
+
+    def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
+        """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
+        choices = list_counted_choices(entry.detail.resolution.stage)[: None if has_ballots else -2]
+        groups = _list_groups(entry)
+        layout_key = (groups, choices, is_locked)
+        if layout_key != self._layout_key:
+            self._build(groups, choices, is_locked)
+            self._layout_key = layout_key
+        advance = {count.counted_as: count.tally for count in entry.advance}
+        voting = [group for group in groups if group[1] not in advance]
+        # A single group cast all the votes.
+        implied = {voting[0]: entry.counts.get(UNGROUPED)} if len(voting) == 1 else {}
+        for (group, choice), cell in self._cells.items():
+            tally = entry.counts.get(group) or advance.get(group[1])
+            total = implied.get(group)
+            cell.setPlaceholderText("" if total is None else str(total.get_votes(choice)))
+            cell.show_votes(None if tally is None else tally.get_votes(choice))
+            cell.setReadOnly(is_locked or group[1] in advance)
+        for group, votes_label in self._votes.items():
+            college, counted_as = group
+            votes = (
+                entry.voters.count_college_votes(college)
+                if entry.has_colleges
+                else entry.voters.count_channel_votes(counted_as)
+            )
+            votes_label.setText(str(votes))
+
+    def take_focus(self, choice: BallotChoice | str) -> None:
+        """Focus the first cell of a choice."""
+        cell = next((cell for (_group, cell_choice), cell in self._cells.items() if cell_choice == choice), None)
+        if cell is not None:
+            cell.setFocus()
+
+    def _move_focus(self, cell: VoteBreakdownCell, step: int) -> None:
+        order = [other for other in self._cells.values() if not other.isReadOnly()]
+        index = order.index(cell) + step if cell in order else 0
+        if index >= len(order):
+            self.ended.emit()
+        elif index >= 0:
+            order[index].setFocus()
+
+    def _build(self, groups: Sequence[CountGroup], choices: Sequence[BallotChoice | str], is_locked: bool) -> None:
+        clear_layout(self._grid)
+        self._cells, self._votes = {}, {}
+        has_colleges = any(college for college, _way in groups)
+        heads = [_("By college") if has_colleges else _("By way of being present")]
+        heads += [*map(format_choice, choices), _("Votes")]
+        for index, text in enumerate(heads):
+            heading = label(text, "group" if index == 0 else "small")
+            side = Qt.AlignmentFlag.AlignLeft if index == 0 else Qt.AlignmentFlag.AlignRight
+            self._grid.addWidget(heading, 0, index, side)
+        for row_index, group in enumerate(groups, start=1):
+            self._grid.addWidget(divider_line(), 2 * row_index - 1, 0, 1, len(heads))
+            name, holder = self._build_row_header(group)
+            self._grid.addWidget(holder, 2 * row_index, 0)
+            for index, choice in enumerate(choices, start=1):
+                cell = VoteBreakdownCell(group, choice, f"{name}, {format_choice(choice)}")
+                cell.changed.connect(self.changed)
+                cell.moved.connect(self._move_focus)
+                self._cells[group, choice] = cell
+                self._grid.addWidget(cell, 2 * row_index, index, Qt.AlignmentFlag.AlignRight)
+            votes = label("0", "strong")
+            self._votes[group] = votes
+            self._grid.addWidget(votes, 2 * row_index, len(heads) - 1, Qt.AlignmentFlag.AlignRight)
+        self._grid.setColumnStretch(0, 1)
+
+    @staticmethod
+    def _build_row_header(group: CountGroup) -> tuple[str, QWidget]:
+        college, counted_as = group
+        name = college or _(VOTE_CHANNEL_LABELS[counted_as])
+        picture, token = _ICONS.get(counted_as, ("people", "text2"))
+        return name, wrap_layout(row(ThemedIcon(picture, token, 16), label(name), None, spacing=8))
+
+
+def _list_groups(entry: VoteCountEntryModel) -> tuple[CountGroup, ...]:
+    if entry.has_colleges:
+        return tuple((college, VoteChannel.ALL) for college in entry.detail.colleges)
+    return tuple(("", counted_as) for counted_as in _ICONS if entry.voters.count_channel_voters(counted_as))

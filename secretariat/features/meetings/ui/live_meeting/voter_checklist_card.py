@@ -14,8 +14,7 @@ from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker
-from secretariat.features.meetings.ui.shared.voter_search_index import VoterSearchIndex
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import (

@@ -12,12 +12,12 @@ from secretariat.core.progress import Progress
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
-from secretariat.features.meetings.ui.voting_method_form import VotingMethodEditor
+from secretariat.features.meetings.ui.resolution_editor import VotingMethodEditor
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS, VoteQuestion
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
-from secretariat.features.meetings.voting.text.multi_option_vote_results import format_proposal_name
+from secretariat.features.meetings.voting.text import format_proposal_name
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.ui.actions import act
 from secretariat.ui.pdf_preview_and_printing import preview_print

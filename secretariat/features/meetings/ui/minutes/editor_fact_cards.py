@@ -8,19 +8,19 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.meetings.minutes.rules.attendance_text import format_quorum_numbers, format_quorum_update
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
-from secretariat.features.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
     MovementFact,
     MovementFactKind,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
-from secretariat.features.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_update
-from secretariat.features.meetings.minutes.rules.resolution_text import (
+from secretariat.features.meetings.minutes.rules.names_and_numbers import prefix_with_of
+from secretariat.features.meetings.minutes.rules.vote_text import (
     build_resolution_text_blocks,
     format_voting_rule_sentence,
 )

@@ -51,8 +51,8 @@ from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
     format_missing_count,
 )
 from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition
-from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
+from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import theme
 from secretariat.ui.actions import act

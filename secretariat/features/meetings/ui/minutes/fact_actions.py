@@ -33,7 +33,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
-from secretariat.features.meetings.ui.minutes import vote_count_corrections as counts
+from secretariat.features.meetings.ui.minutes import vote_dialogs as counts
 from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit

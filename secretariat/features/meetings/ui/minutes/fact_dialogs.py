@@ -29,12 +29,12 @@ from secretariat.features.meetings.minutes.commands import (
     RecordExternalConvocation,
 )
 from secretariat.features.meetings.minutes.rows import MinutesEditorData, get_opening_values
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
-from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
-from secretariat.features.meetings.minutes.rules.opening_attendance_closing_text import (
+from secretariat.features.meetings.minutes.rules.attendance_text import (
     CONVOCATION_CHANNEL_PHRASES,
     VERBAL_CONVOCATION_PHRASE,
 )
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
+from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.members.rules import Channel

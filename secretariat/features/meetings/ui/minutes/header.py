@@ -13,7 +13,7 @@ from secretariat.features.meetings.minute_book.rows import ApprovalRow, Approvin
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
-from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
+from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

@@ -24,14 +24,12 @@ from secretariat.core.routes import (
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, PostMeetingTasks
-from secretariat.features.meetings.minute_book.rules import SealKind, format_fingerprint
-from secretariat.features.meetings.minute_book.rules.printed_fingerprints import MIN_FINGERPRINT_DIGITS
+from secretariat.features.meetings.minute_book.rules import MIN_FINGERPRINT_DIGITS, SealKind, format_fingerprint
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.ui.minutes.header import format_approving_meeting
-from secretariat.features.meetings.ui.minutes.sign_approve_actions import MinutesWorkflow
-from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
-from secretariat.features.meetings.ui.print_extract_decisions_ballots import MeetingPrintActions
+from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
+from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

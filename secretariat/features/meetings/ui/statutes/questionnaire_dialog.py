@@ -2,39 +2,297 @@
 
 from __future__ import annotations
 
+from abc import abstractmethod
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import Qt, QTimer
-from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtCore import QEvent, QPoint, QSize, Qt, QTimer
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtWidgets import QApplication, QWidget
 
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.routes import StatuteSettingsRoute, StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules.statutes_in_force import format_article
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
-from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
-from secretariat.features.meetings.statutes.text import format_answer
-from secretariat.features.meetings.ui.statutes.amend_or_correct_footer import RuleChangeFooter, suggest_effective_date
-from secretariat.features.meetings.ui.statutes.attach_and_print_actions import (
-    attach_statutes,
-    open_statutes_page,
-    print_rules,
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.statutes.text import format_answer, format_unanswered_count
+from secretariat.features.meetings.ui.statutes.question_card import (
+    SILENCE_KEY,
+    QuestionCard,
+    RuleChangeFooter,
+    suggest_effective_date,
 )
-from secretariat.features.meetings.ui.statutes.question_card import SILENCE_KEY, QuestionCard
-from secretariat.features.meetings.ui.statutes.questionnaire_dialog_layout import StatutesDialogBase
-from secretariat.features.meetings.ui.statutes.rule_effects_panel import format_assembly_caption
+from secretariat.features.meetings.ui.statutes.side_panels import (
+    QuestionList,
+    StatuteEffectsPanel,
+    format_assembly_caption,
+)
+from secretariat.ui import theme
 from secretariat.ui.actions import act
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.list_export import ExportableList, preview_list_print
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.notice_and_progress_overlay import focus_into
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
-from secretariat.ui.widgets.basic_controls import KeyCap, button, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    button,
+    column,
+    divider_line,
+    fill_layout,
+    label,
+    row,
+    set_layout_spacing,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import ScrollColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
+from secretariat.ui.widgets.table_column import TableColumn
+
+_SIZE = QSize(1224, 720)
+_NARROW_WIDTH, _SIDE_WIDTH = 1000, 330
+
+
+class StatutesDialogBase(ModalDialog):
+    """Lay out the statutes dialog; ``is_asking`` is true during the interview.
+
+    In a narrow window, a toggle shows the effects instead of the questions.
+    """
+
+    def __init__(self, window: Any, context: UiContext) -> None:
+        super().__init__(window, _("Your statutes"), size=_SIZE)
+        self.is_asking, self.is_read_only = False, context.opened.store.is_read_only
+        self._today, self._tab_key = context.today(), TabKeyWatcher(self)
+        self.file = button("", icon="file", on=self.attach_pdf)
+        self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
+        self._interview_tools = wrap_layout(row(self.file, label(_("In force since"), "small"), self.since, spacing=10))
+        self.list, self.effects = QuestionList(), StatuteEffectsPanel()
+        self.search = SearchField(_("Quorum, proxies…"), key="Ctrl+F", scope=self, widths=(220, 220))
+        self.search.setAccessibleName(_("Find a rule"))
+        self.search.searched.connect(self.list.filter_questions)
+        self.search.list_focus_requested.connect(self._focus_first_match)
+        self._review_tools = wrap_layout(
+            row(self.search, button(_("Print"), icon="printer", on=self.print_rules), spacing=10)
+        )
+        self.head.insertWidget(1, self._interview_tools)
+        self.head.insertWidget(2, self._review_tools)
+        self.strip = ResultStrip("info")
+        self.scroller, self._side = ScrollColumn(self.list), ScrollColumn(self.effects)
+        self._edge = divider_line(vertical=True)
+        set_layout_spacing(self.body, spacing=0)
+        sides = row((self.scroller, 1), self._edge, self._side, spacing=0)
+        self.body.addLayout(column(divider_line(), self.strip, (sides, 1), spacing=0))
+        self.progress, self.status_label = StackBar(thickness=8), label("", "small")
+        self.progress.setFixedWidth(160)
+        self.resume_button = button(_("Take up the questions again"), "link", compact=True, on=self.resume_interview)
+        # On the left, notices would hide them.
+        fill_layout(self.footer, self.progress, self.status_label, self.resume_button, 8)
+        self.effects_toggle = button(_("What it gives"), icon="list", on=self._update_layout)
+        self.effects_toggle.setCheckable(True)
+        self.next = wrap_layout(
+            row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
+        )
+        self.close_button = button(_("Close"), on=self.request_close)
+        self.save = button("", "primary", icon="check", on=self.save_and_continue)
+        self.save.hide()
+        fill_layout(self.footer, self.effects_toggle, self.close_button, self.next, self.save)
+        for widget in (
+            self._interview_tools,
+            self._review_tools,
+            self.strip,
+            self.progress,
+            self.resume_button,
+            self.effects_toggle,
+            self.next,
+        ):
+            widget.hide()
+
+    @abstractmethod
+    def attach_pdf(self) -> None:
+        """Ask for the PDF of the statutes and store it."""
+
+    @abstractmethod
+    def print_rules(self) -> None:
+        """Print the recorded rules of the statutes."""
+
+    @abstractmethod
+    def resume_interview(self) -> None:
+        """Resume the interview about the statutes."""
+
+    @abstractmethod
+    def save_and_continue(self) -> None:
+        """Save the current answer and move on."""
+
+    @abstractmethod
+    def request_close(self) -> None:
+        """Close the dialog after dealing with unsaved edits."""
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Start watching the window for Tab key presses."""
+        super().showEvent(event)
+        self.windowHandle().installEventFilter(self._tab_key)
+
+    def focusNextPrevChild(self, is_forward: bool) -> bool:
+        """Move the focus in reading order when Tab was pressed."""
+        # Cards and sentences are created on the fly, so Tab follows reading order, not creation order.
+        return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
+            is_forward
+        )
+
+    def today(self) -> date:
+        return self._today
+
+    @property
+    def is_narrow(self) -> bool:
+        return self.width() < theme.current().px(_NARROW_WIDTH)
+
+    def show_message(self, text: str, tone: str = "info") -> None:
+        """Show a message above the questions; an empty text hides it."""
+        self.strip.set_result(tone, text)
+
+    def show_error(self, error: UserError) -> None:
+        self.show_message(str(error), "bad")
+
+    def _focus_first_match(self) -> None:
+        """Focus the first question that matches the search, else the open card."""
+        focus_into(
+            next((answer_line for answer_line in self.list.lines.values() if not answer_line.isHidden()), self.list)
+        )
+
+    def position_save_button(self, change: RuleChangeFooter | None) -> None:
+        """Move a rule change's save button to the always visible footer if the window is narrow."""
+        self.save.setVisible(change is not None and self.is_narrow)
+        if change is not None:
+            self.save.setText(change.save.text())
+            change.save.setVisible(not self.is_narrow)
+
+    def scroll_to_card(self, card: QWidget) -> None:
+        """Scroll until a card is fully visible, with the preceding questions if they fit."""
+        _flush_layout_requests()
+        free_height = self.scroller.viewport().height() - card.height()
+        self.scroller.verticalScrollBar().setValue(card.mapTo(self.list, QPoint()).y() - max(4, free_height * 3 // 5))
+
+    def scroll_to_effect(self) -> None:
+        """Scroll just far enough to show the highlighted effect."""
+        if (highlighted := self.effects.highlighted) is not None and self._side.isVisible():
+            _flush_layout_requests()
+            bottom = highlighted.mapTo(self.effects, QPoint(0, highlighted.height())).y() + theme.current().px(24)
+            self._side.verticalScrollBar().setValue(bottom - self._side.viewport().height())
+
+    def show_progress(self, interview: StatutesInterview, unanswered_count: int) -> None:
+        """Show the progress of the interview and the buttons of the current mode."""
+        count = len(interview.answers)
+        done, from_statutes = count - unanswered_count, sum(bool(answer.lines) for answer in interview.answers.values())
+        is_asking, is_narrow = self.is_asking, self.is_narrow
+        if is_asking:
+            silence = _("Where they are silent, the law answers.")
+            intro = _("{count} questions, in the words of statutes.", count=count)
+            self.set_subtitle(silence if is_narrow else f"{intro} {silence}")
+            progress_text = ngettext(
+                "{count} answer of {all}, kept", "{count} answers of {all}, all kept", done, all=count
+            )
+            self.status_label.setText(_("{at} of {count}", at=done, count=count) if is_narrow else progress_text)
+            self.progress.set_parts(
+                [BarPart(value=done, token="accent", text=progress_text)], total=count, sentence=progress_text
+            )
+        else:
+            rules = ngettext(
+                "{count} rule from your statutes, {law} from the law.",
+                "{count} rules from your statutes, {law} from the law.",
+                from_statutes,
+                law=count - from_statutes,
+            )
+            hide_hints = is_narrow or self.is_read_only
+            self.set_subtitle(rules if hide_hints else rules + " " + _("Click a sentence to change it."))
+            rewritten = _("Statutes rewritten as a whole? Take up the questions with the new day.")
+            remaining_text = format_unanswered_count(unanswered_count)
+            self.status_label.setText("" if hide_hints else remaining_text if unanswered_count else rewritten)
+        self.close_button.setText(_("Resume later") if is_asking else _("Close"))
+        self.close_button.setVisible(not (is_asking and is_narrow))
+        self.next.setVisible(is_asking and is_narrow)
+        self.resume_button.setVisible(not is_asking and not self.is_read_only and self.save.isHidden())
+        self._review_tools.setVisible(not is_asking)
+        self._interview_tools.setVisible(is_asking)
+        self.progress.setVisible(is_asking)
+        self._update_layout()
+
+    def _update_layout(self) -> None:
+        is_narrow = self.is_narrow
+        effects_only = is_narrow and self.effects_toggle.isChecked()
+        self.effects_toggle.setVisible(is_narrow)
+        self.scroller.setVisible(not effects_only)
+        self._edge.setVisible(not is_narrow)
+        self._side.setVisible(effects_only or not is_narrow)
+        self._side.setFixedWidth(self.width() - 2 if effects_only else theme.current().px(_SIDE_WIDTH))
+        self.scroll_to_effect()
+
+
+def _flush_layout_requests() -> None:
+    for _pass in range(3):  # each layout measures the one inside it first
+        QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+
+
+def attach_statutes(context: UiContext, owner: QWidget, since: date, on_refused: Callable[[UserError], Any]) -> None:
+    """Ask the user for the PDF of the statutes and store it as in force from ``since``."""
+    from secretariat.formats.table_reader import read_import_file
+
+    app = context.opened
+    path = context.ask_open(owner, _("The PDF of your statutes"), [(_("PDF document"), "*.pdf")])
+    if path is not None:
+        act(
+            context,
+            lambda progress: app.statutes.attach_pdf(read_import_file(path, progress), path.name, since),
+            on_refused=on_refused,
+            title=_("Reading the statutes"),
+            owner=owner,
+        )
+
+
+def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page: int) -> None:
+    """Show the attached PDF of the statutes at a given page."""
+    from secretariat.ui.pdf_preview_and_printing import show_pdf
+
+    app = context.opened
+
+    def show(content: bytes) -> None:
+        if content:
+            show_pdf(context, owner, _("Your statutes"), file_name, content, page)
+
+    act(context, lambda _progress: app.statutes.load_sanitized_pdf(), on_done=show, owner=owner)
+
+
+def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview) -> None:
+    """Print each question with the rule in force and its source, the statutes or the law."""
+    rows = []
+    for question in QUESTIONS:
+        answer = interview.answers[question.key]
+        articles = ", ".join(dict.fromkeys(filter(None, answer.articles.values())))
+        source = (articles or _("the statutes")) if answer.lines else _("the law")
+        rule_text = format_answer(question, answer) if answer.since else _("No answer yet.") + " " + _(question.silence)
+        if answer.since is not None or question.key not in interview.useless:
+            rows.append((_(question.title), rule_text, source))
+    columns = (
+        TableColumn(key="question", title=lambda: _("Question"), text=lambda row: row[0], width=150),
+        TableColumn(key="rule", title=lambda: _("Rule"), text=lambda row: row[1], width=420),
+        TableColumn(key="source", title=lambda: _("Source"), text=lambda row: row[2], width=80),
+    )
+    preview_list_print(context, owner, ExportableList(title=_("Rules of the statutes"), columns=columns, rows=rows))
+
 
 _KEYS = tuple(QUESTIONS_BY_KEY)
 _DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.

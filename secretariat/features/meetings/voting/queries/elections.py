@@ -34,10 +34,10 @@ from secretariat.features.meetings.voting.models import (
     OnlineBox,
 )
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
-from secretariat.features.meetings.voting.rules.election_round_snapshot import RoundFigures
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     RoundCount,
+    RoundFigures,
     count_vacant_seats,
     find_list_heads,
     keeps_seat,

@@ -5,9 +5,11 @@ from __future__ import annotations
 from secretariat.features.meetings.voting.service.advance_vote_rulings import AdvanceVoteRulingActions
 from secretariat.features.meetings.voting.service.election_rounds import RoundActions
 from secretariat.features.meetings.voting.service.election_setup import ElectionSetupActions
-from secretariat.features.meetings.voting.service.resolution_setup import ResolutionSetupActions
+from secretariat.features.meetings.voting.service.resolution_setup import (
+    ResolutionSetupActions,
+    SecretBallotRequestActions,
+)
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import ResolutionVotingActions
-from secretariat.features.meetings.voting.service.secret_ballot_request import SecretBallotRequestActions
 from secretariat.features.meetings.voting.service.vote_count_entry import CountActions
 from secretariat.features.meetings.voting.service.voting_method_and_ties import VotingMethodActions
 

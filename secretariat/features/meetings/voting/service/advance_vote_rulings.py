@@ -12,7 +12,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
-from secretariat.features.meetings.voting.queries import advance_votes_needing_ruling as advance_vote_queries
+from secretariat.features.meetings.voting.queries import imported_ballots as advance_vote_queries
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase

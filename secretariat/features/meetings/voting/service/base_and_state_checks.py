@@ -14,8 +14,11 @@ from secretariat.features.meetings.live_meeting.models import LiveMeetingPause
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
-from secretariat.features.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.features.meetings.service.base_and_state_checks import (
+    MeetingsServiceBase,
+    check_meeting_editable,
+    check_minutes_not_signed,
+)
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.rules.electorate import Electorate

@@ -20,14 +20,13 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import Candidate, CandidateVotes, Election, ElectionRound
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows
-from secretariat.features.meetings.voting.queries.vote_end_time import compute_round_end_time
+from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows, compute_round_end_time
 from secretariat.features.meetings.voting.rows import VoterRow
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
-from secretariat.features.meetings.voting.rules.election_round_snapshot import RoundFigures
 from secretariat.features.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
     RoundCount,
+    RoundFigures,
     RoundOutcome,
     check_round_count,
     compute_round_outcome,
@@ -43,7 +42,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     VoteStateError,
     VotingServiceBase,
 )
-from secretariat.features.meetings.voting.service.election_closing import end_election
+from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
     check_count_includes_online_votes,

@@ -26,8 +26,8 @@ from secretariat.features.meetings.voting.queries.imported_ballots import has_im
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution, sync_slate_resolution
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
-from secretariat.features.meetings.voting.service.slate_vote import delete_slate_resolution, sync_slate_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     IMPORTED_OPENLY_MESSAGE,

@@ -17,12 +17,12 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
     build_tie_reason,
+    compute_vote_end_time,
     find_ballot_box_excess,
     find_excess_votes,
     find_uncounted_votes,
     load_vote_detail,
 )
-from secretariat.features.meetings.voting.queries.vote_end_time import compute_vote_end_time
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
@@ -43,7 +43,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     build_already_voted_error,
     build_not_a_voter_error,
 )
-from secretariat.features.meetings.voting.service.slate_vote import apply_slate_result, check_slate
+from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
 from secretariat.features.meetings.voting.service.vote_reset import start_next_round
 from secretariat.features.members.models import Party
 

@@ -13,13 +13,12 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, Election, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
-from secretariat.features.meetings.voting.queries.live_vote_detail import load_vote_detail
-from secretariat.features.meetings.voting.queries.vote_end_time import compute_vote_end_time
+from secretariat.features.meetings.voting.queries.live_vote_detail import compute_vote_end_time, load_vote_detail
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.features.meetings.voting.service.election_results import sync_slate_resolution
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
-from secretariat.features.meetings.voting.service.slate_vote import sync_slate_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     VotesAlreadyCountedError,

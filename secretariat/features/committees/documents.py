@@ -1,0 +1,167 @@
+"""Build and write the list of officers sent to the prefecture (AG-38)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.core.progress import Progress
+from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
+from secretariat.features.association.rows import AssociationDetail, SignatoryRow
+from secretariat.features.committees.rows import OfficerRow, OfficersDiff
+from secretariat.features.committees.rules import compute_declaration_deadline
+from secretariat.pdf.accessibility_tags import CHAPTER
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.block_layout import Block, Strip, gap, paragraph
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
+from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL
+from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
+from secretariat.pdf.writer import create_pdf
+
+__all__ = ["PdfColumn", "OfficersList", "OfficersSection", "write_officers"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfficersSection:
+    """Hold one titled section, with one formatted text per cell. ``empty`` is printed if there is no row."""
+
+    title: str
+    rows: Sequence[Sequence[str]]
+    empty: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfficersList:
+    """Hold the list's content: ``facts`` go under the title, ``closing`` before the signatures."""
+
+    letterhead: Letterhead
+    title: str
+    facts: tuple[str, ...]
+    columns: tuple[PdfColumn, ...]
+    parts: tuple[OfficersSection, ...]
+    closing: tuple[str, ...] = ()
+    signatories: tuple[DocumentSignatory, ...] = ()
+
+
+def write_officers(
+    target: Target, document: OfficersList, *, progress: Progress | None = None, invariant: bool = False
+) -> int:
+    """Write the list of officers as a PDF and return its page count.
+
+    Raises ``PdfWriteError``; can be cancelled through ``progress``.
+    """
+    head = document.letterhead
+    with create_pdf(target, title=document.title, author=head.name, invariant=invariant, is_landscape=True) as pdf:
+        page = pdf.new_canvas()
+        wide = page.width - 2 * MARGIN
+        shape = PdfTableLayout(document.columns, wide=wide, tallest=page.height - 80)
+        header = add_background(shape.build_header(document.columns), left=MARGIN, wide=wide, fill=PANEL)
+        blocks = [Block(tuple(build_heading_strips(document.title, document.facts, wide=wide)))]
+        for part in document.parts:
+            title = paragraph(part.title, wide=wide, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
+            blocks.append(Block((gap(3.0), *title, gap(1.0))))
+            if part.rows:
+                rows = tuple(strip for cells in part.rows for strip in shape.build_row(cells))
+                blocks.append(Block(rows, header=header))
+            else:
+                blocks.append(Block(tuple(paragraph(part.empty, wide=wide, size=9.5, fill=INK_SOFT))))
+        ending: list[Strip] = [gap(4.0)]
+        for text in document.closing:
+            ending += paragraph(text, wide=wide, size=9.5, keeps_with_next=True)
+        ending += build_signature_strips(pdf, document.signatories, signing_height=18.0)
+        blocks.append(Block(tuple(ending)))
+        return write_block_pages(pdf, head, document.title, blocks, progress=progress)
+
+
+def build_officers_list(
+    association: AssociationDetail, logo: bytes | None, change: OfficersDiff, signatories: Sequence[SignatoryRow]
+) -> OfficersList:
+    """Build the document listing the officers after a change, then those who left.
+
+    Missing details are left blank, to be completed by hand.
+    """
+    deadline = compute_declaration_deadline(change.changed_on, association.territory)
+    numbers = " · ".join(
+        text
+        for text in (
+            _("RNA {number}", number=association.rna) if association.rna else "",
+            _("Seat: {address}", address=format_registered_address(association))
+            if format_registered_address(association)
+            else "",
+        )
+        if text
+    )
+    present = (
+        OfficersSection(
+            title=_("New in charge"),
+            rows=[_build_cells(officer) for officer in change.incoming],
+            empty=_("Nobody came."),
+        ),
+        OfficersSection(
+            title=_("With another function"),
+            rows=[_build_cells(officer) for officer in change.changed],
+            empty=_("Nobody."),
+        ),
+        OfficersSection(
+            title=_("Without change"), rows=[_build_cells(officer) for officer in change.unchanged], empty=_("Nobody.")
+        ),
+    )
+    gone = OfficersSection(
+        title=_("No longer in charge"),
+        rows=[_build_cells(officer) for officer in change.outgoing],
+        empty=_("Nobody left."),
+    )
+    return OfficersList(
+        letterhead=build_letterhead(association, logo),
+        title=_("Persons in charge of the administration"),
+        facts=tuple(
+            text
+            for text in (
+                _("Change of {date}", date=format_long_date(change.changed_on)),
+                numbers,
+                _(
+                    "To be declared to the registry of associations by {date} (law of 1 July 1901, article 5).",
+                    date=format_date(deadline.target),
+                ),
+            )
+            if text
+        ),
+        columns=(
+            PdfColumn(title=_("Family name and first names"), width=2.4),
+            PdfColumn(title=_("Function in the association"), width=2.1),
+            PdfColumn(title=_("Profession"), width=1.8),
+            PdfColumn(title=_("Nationality"), width=1.2),
+            PdfColumn(title=_("Born on"), width=1.0),
+            PdfColumn(title=_("Domicile"), width=3.0),
+        ),
+        parts=(*(part for part in present if part.rows), gone),
+        closing=(_("Certified true, in {city}, on", city=association.city) if association.city else "",),
+        signatories=tuple(
+            DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
+            for signatory in signatories
+            if signatory.is_default
+        ),
+    )
+
+
+def _format_signing_power(officer: OfficerRow) -> str:
+    """Return the label of an officer's signing power, e.g. « signe seul » (CA-2)."""
+    assert officer.signature is not None
+    return _(officer.signature.label).lower()
+
+
+def _build_cells(officer: OfficerRow) -> tuple[str, ...]:
+    name = f"{officer.last_name.upper()} {officer.first_name}".strip()
+    return (
+        f"{officer.civility} {name}".strip(),
+        ", ".join(officer.functions) + (f" ({_format_signing_power(officer)})" if officer.signature else ""),
+        officer.profession,
+        officer.nationality,
+        format_short_date(officer.born_on) if officer.born_on else "",
+        officer.domicile,
+    )

@@ -1,0 +1,201 @@
+"""Define the kinds of committees and mandates (CA-1), who is in office on a date, terms, deadlines and titles."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any, TypeVar
+
+from secretariat.core.date_parsing_and_holidays import add_months, next_working_day
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.features.association.rules import Territory
+from secretariat.features.members.rules import Gender, infer_gender
+
+M = TypeVar("M", bound=Any)
+
+
+class CommitteeKind(TextChoices):
+    ASSEMBLY = "assembly", N_("General assembly")
+    BOARD = "board", N_("Board of directors")
+    BUREAU = "bureau", N_("Executive committee")
+    COMMISSION = "commission", N_("Commission")
+    CLUB = "club", N_("Club")
+    COMMITTEE = "committee", N_("Committee")
+
+
+class MandateFunction(TextChoices):
+    PRESIDENT = "president", N_("President")
+    CO_PRESIDENT = "co_president", N_("Co-president")
+    VICE_PRESIDENT = "vice_president", N_("Vice-president")
+    TREASURER = "treasurer", N_("Treasurer")
+    DEPUTY_TREASURER = "deputy_treasurer", N_("Deputy treasurer")
+    SECRETARY = "secretary", N_("Secretary")
+    DEPUTY_SECRETARY = "deputy_secretary", N_("Deputy secretary")
+    MEMBER = "member", N_("Board member")
+    LEADER = "leader", N_("Group leader")
+
+
+class MandateOrigin(TextChoices):
+    ELECTED = "elected", N_("Elected by the assembly")
+    CO_OPTED = "co_opted", N_("Co-opted")
+    BY_RIGHT = "by_right", N_("By right")
+
+
+class SignaturePower(TextChoices):
+    """List the ways in which a person may sign for the association; None means no such power (CA-2)."""
+
+    SEPARATE = "separate", N_("Signs alone")
+    JOINT = "joint", N_("Signs jointly")
+
+
+# Committees whose seats are governed by the statutes.
+GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
+# Committees that members join, freely or by admission (2.4), rather than being elected.
+JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
+JOINING_LABELS = {False: N_("Open to every member"), True: N_("By admission")}
+FUNCTION_LABELS = get_choice_labels(MandateFunction)
+ORIGIN_LABELS = get_choice_labels(MandateOrigin)
+SIGNATURE_LABELS = get_choice_labels(SignaturePower)
+PROTOCOL_ORDER = {
+    function: rank
+    for rank, function in enumerate(
+        (
+            MandateFunction.PRESIDENT,
+            MandateFunction.CO_PRESIDENT,
+            MandateFunction.VICE_PRESIDENT,
+            MandateFunction.TREASURER,
+            MandateFunction.DEPUTY_TREASURER,
+            MandateFunction.SECRETARY,
+            MandateFunction.DEPUTY_SECRETARY,
+            MandateFunction.LEADER,
+            MandateFunction.MEMBER,
+        )
+    )
+}
+
+
+def get_mandate_end(planned_end_on: date | None, ended_on: date | None) -> date | None:
+    """Return a mandate's actual end date, otherwise its planned one; None if open-ended."""
+    return ended_on or planned_end_on
+
+
+def is_mandate_active(on: date, starts_on: date, planned_end_on: date | None, ended_on: date | None) -> bool:
+    """Return whether a mandate is active on a date, its first and last dates included."""
+    last = get_mandate_end(planned_end_on, ended_on)
+    return starts_on <= on and (last is None or on <= last)
+
+
+def select_in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = False) -> list[M]:
+    """Select the mandates of one committee that are in office on a date.
+
+    On a renewal date, incoming mandates replace outgoing ones, unless ``before_renewal`` is set. If no mandate starts
+    that day, outgoing ones count until its end.
+    """
+    running = [
+        mandate
+        for mandate in mandates
+        if is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on)
+    ]
+    outgoing = [
+        mandate
+        for mandate in running
+        if mandate.starts_on < on == get_mandate_end(mandate.planned_end_on, mandate.ended_on)
+    ]
+    entering = [mandate for mandate in running if mandate.starts_on == on]
+    if before_renewal:
+        # a new committee has no former members
+        return [mandate for mandate in running if mandate not in entering] or running
+    return [mandate for mandate in running if mandate not in outgoing] if entering else running
+
+
+def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date | None]) -> bool:
+    """Return whether two periods overlap, other than by one ending on the date that the other starts.
+
+    This allows re-election on a mandate's last date.
+    """
+    (one_start, one_end), (two_start, two_end) = first, second
+    if one_start == two_start:
+        return True
+    return (two_end is None or one_start < two_end) and (one_end is None or two_start < one_end)
+
+
+DECLARATION_MONTHS = 3
+# Assemblies are not held on the same day each year: a shorter gap does not interrupt a series of mandates.
+_MAX_GAP = timedelta(days=183)
+
+
+def compute_renewal_lots(seats: int, count: int = 3) -> tuple[int, ...]:
+    """Split seats into ``count`` renewal lots and return their sizes, largest first (CA-3, TV-CA-01)."""
+    return tuple((seats + count - rank) // count for rank in range(1, count + 1))
+
+
+def compute_planned_end(starts_on: date, term_months: int | None) -> date | None:
+    """Return the end date of a mandate lasting ``term_months``, or None without a term."""
+    return None if term_months is None else add_months(starts_on, term_months)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MandateTerm:
+    """Hold the dates of one mandate; ``counts`` is false for a co-option, which is not a term of its own."""
+
+    starts_on: date
+    ends_on: date | None
+    counts: bool = True
+
+
+def count_successive_terms(terms: Iterable[MandateTerm], on: date) -> int:
+    """Count a person's consecutive terms up to the one active on a date; 0 if none is (CA-4, CA-5)."""
+    started = sorted((term for term in terms if term.starts_on <= on), key=lambda term: term.starts_on, reverse=True)
+    count = 0
+    next_start: date | None = None
+    for term in started:
+        if next_start is None and term.ends_on is not None and term.ends_on < on:
+            return 0
+        if next_start is not None and (term.ends_on is None or term.ends_on + _MAX_GAP < next_start):
+            break
+        count += term.counts
+        next_start = term.starts_on
+    return count
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeclarationDeadline:
+    """Hold a deadline (``target``) and the first working day on or after it (``rolled``)."""
+
+    target: date
+    rolled: date
+
+
+def compute_declaration_deadline(changed_on: date, territory: Territory) -> DeclarationDeadline:
+    """Compute the deadline for declaring a change of officers: three calendar months (AG-38, TV-AG-08)."""
+    target = add_months(changed_on, DECLARATION_MONTHS)
+    return DeclarationDeadline(target=target, rolled=next_working_day(target, territory.value))
+
+
+def format_mandate_title(
+    function: MandateFunction, title: str = "", civility: str = "", kind: CommitteeKind = CommitteeKind.BOARD
+) -> str:
+    """Return the custom title if any, otherwise the function's title in the holder's gender (CA-1).
+
+    An ordinary member is « Administrateur » or « Administratrice » on a board, and « Membre » elsewhere.
+    """
+    if title.strip():
+        return title.strip()
+    if function is MandateFunction.MEMBER and kind is not CommitteeKind.BOARD:
+        return pgettext("function", "Member")
+    return _get_feminine_title(function) if infer_gender(civility) is Gender.WOMAN else _(function.label)
+
+
+def _get_feminine_title(function: MandateFunction) -> str:
+    return {
+        MandateFunction.PRESIDENT: pgettext("feminine", "President"),
+        MandateFunction.CO_PRESIDENT: pgettext("feminine", "Co-president"),
+        MandateFunction.VICE_PRESIDENT: pgettext("feminine", "Vice-president"),
+        MandateFunction.TREASURER: pgettext("feminine", "Treasurer"),
+        MandateFunction.DEPUTY_TREASURER: pgettext("feminine", "Deputy treasurer"),
+        MandateFunction.SECRETARY: pgettext("feminine", "Secretary"),
+        MandateFunction.DEPUTY_SECRETARY: pgettext("feminine", "Deputy secretary"),
+        MandateFunction.MEMBER: pgettext("feminine", "Board member"),
+        MandateFunction.LEADER: pgettext("feminine", "Group leader"),
+    }[function]

@@ -1,0 +1,348 @@
+"""Manage committees, mandates and the declarations of officers to the prefecture."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import replace
+from datetime import date, timedelta
+from pathlib import Path
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.errors import UndoDependencyError
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.committees import documents, queries
+from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.documents import write_officers
+from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
+from secretariat.features.committees.models import Committee, Declaration, Mandate
+from secretariat.features.committees.queries import composition_and_vacancies, officers_and_declarations
+from secretariat.features.committees.queries.composition_and_vacancies import (
+    find_company_group,
+    load_committee_statutes,
+)
+from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    JOINABLE_KINDS,
+    CommitteeKind,
+    MandateOrigin,
+    compute_planned_end,
+    do_periods_overlap,
+    get_mandate_end,
+)
+from secretariat.features.members.models import Party
+
+
+class OverlappingMandateError(UserError):
+    """Raised when a person would hold two seats on one committee at the same time (CA-1)."""
+
+
+class CoOptionForbiddenError(UserError):
+    """Raised when the statutes do not allow the board to co-opt (CA-4)."""
+
+
+class SeatLimitExceededError(UserError):
+    """Raised when an organisation or group of companies would hold more seats than the statutes allow."""
+
+
+class InvalidPredecessorError(UserError):
+    """Raised when a mandate would replace itself or a mandate of another committee."""
+
+
+def resolve_planned_end(
+    unit: WriteUnit, body: Committee, command: SaveMandate, predecessor: Mandate | None
+) -> date | None:
+    """Return a mandate's planned end: the one given, a co-opted seat's end, or the committee's term.
+
+    No default applies to an existing mandate or to a seat held by right.
+    """
+    assert command.starts_on is not None
+    if command.planned_end_on is not None or command.mandate_id is not None:
+        return command.planned_end_on
+    if command.origin is MandateOrigin.CO_OPTED and predecessor is not None and predecessor.planned_end_on is not None:
+        return predecessor.planned_end_on
+    if command.origin is MandateOrigin.BY_RIGHT:
+        return None
+    return compute_planned_end(command.starts_on, body.term_months)
+
+
+def load_predecessor(unit: WriteUnit, command: SaveMandate) -> Mandate | None:
+    """Load the mandate being replaced, or None. Raises ``InvalidPredecessorError``."""
+    if command.replaces_id is None:
+        return None
+    predecessor = unit.get(Mandate, command.replaces_id)
+    if predecessor.body_id != command.body_id or predecessor.id == command.mandate_id:
+        raise InvalidPredecessorError(N_("Choose somebody who held a seat in the same body."))
+    return predecessor
+
+
+def check_mandate_allowed(
+    unit: WriteUnit, body: Committee, command: SaveMandate, end_on: date | None, person: str
+) -> None:
+    """Check a mandate against the person's other mandates and the statutes.
+
+    Raises ``OverlappingMandateError``, ``CoOptionForbiddenError`` or ``SeatLimitExceededError``.
+    """
+    assert command.starts_on is not None
+    _check_no_overlap(unit, body, command, end_on, person)
+    if body.kind not in GOVERNING_KINDS:
+        return
+    statutes = load_committee_statutes(unit.session, body.kind, command.starts_on)
+    if body.kind is CommitteeKind.BOARD and command.origin is MandateOrigin.CO_OPTED and not statutes.co_option_allowed:
+        raise CoOptionForbiddenError(
+            N_("The statutes do not let the board co-opt: leave the seat empty until the assembly.")
+        )
+    if command.organisation_id is None:
+        return
+    others = _load_concurrent_mandates(unit.session, command, end_on)
+    organisation = unit.get(Party, command.organisation_id).name
+    limit = statutes.seats_per_organisation
+    held = sum(mandate.organisation_id == command.organisation_id for mandate in others)
+    if limit is not None and held >= limit:
+        raise SeatLimitExceededError(
+            N_("{name} holds {count} of the {limit} seats that the statutes allow it: end that mandate first."),
+            name=organisation,
+            count=held,
+            limit=limit,
+        )
+    group = find_company_group(unit.session, command.organisation_id)
+    limit = statutes.seats_per_group
+    if group is None or limit is None:
+        return
+    held = sum(
+        mandate.organisation_id is not None and find_company_group(unit.session, mandate.organisation_id) == group
+        for mandate in others
+    )
+    if held >= limit:
+        raise SeatLimitExceededError(
+            N_("The group {name} holds {count} of the {limit} seats that the statutes allow it."),
+            name=group[1],
+            count=held,
+            limit=limit,
+        )
+
+
+def _load_concurrent_mandates(session: Session, command: SaveMandate, end_on: date | None) -> list[Mandate]:
+    """Load other people's mandates in the committee that overlap the new one."""
+    assert command.starts_on is not None
+    period = (command.starts_on, get_mandate_end(end_on, command.ended_on))
+    return [
+        mandate
+        for mandate in queries.load_committee_mandates(session, command.body_id)
+        if mandate.id != command.mandate_id
+        and mandate.person_id != command.person_id
+        and do_periods_overlap((mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on)), period)
+    ]
+
+
+def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, end_on: date | None, person: str) -> None:
+    assert command.person_id is not None
+    assert command.starts_on is not None
+    other = queries.find_overlapping_mandate(
+        unit.session,
+        body_id=command.body_id,
+        person_id=command.person_id,
+        starts_on=command.starts_on,
+        end_on=get_mandate_end(end_on, command.ended_on),
+        excluded_id=command.mandate_id,
+    )
+    if other is not None:
+        raise OverlappingMandateError(
+            N_("{person} already sits in “{body}” since {date}: end that mandate first."),
+            person=person,
+            body=body.name,
+            date=format_short_date(other.starts_on),
+        )
+
+
+class CommitteeNameTakenError(UserError):
+    """Raised when another committee has the same name."""
+
+
+class CommitteeInUseError(UserError):
+    """Raised when deleting a committee or mandate that other records refer to."""
+
+
+class NotCoOptedError(UserError):
+    """Raised when ratifying a mandate that is not a co-option."""
+
+
+class MandateDateOrderError(UserError):
+    """Raised when a mandate would end or be ratified before it starts."""
+
+
+class CommitteesService(BaseService):
+    """Provide one method per action on committees, mandates and declarations."""
+
+    person_choices = query_method(queries.load_person_choices)
+    officers_change = query_method(officers_and_declarations.load_officers_change)
+
+    def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
+        """Return all committees, with the number of people in office on a date (default: today)."""
+        with self._store.read() as unit:
+            return queries.load_committee_rows(unit.session, on or self._today(unit))
+
+    def mandates(self, body_id: int | None = None, on: date | None = None) -> tuple[MandateRow, ...]:
+        """Return the mandates of one committee or of all, past ones included.
+
+        ``is_sitting`` is evaluated on the date ``on`` (default: today).
+        """
+        with self._store.read() as unit:
+            return queries.load_mandate_rows(unit.session, on or self._today(unit), body_id)
+
+    def save_committee(self, command: SaveCommittee) -> int:
+        """Add or update a committee and return its id. Raises ``CommitteeNameTakenError``."""
+        name = collapse_spaces(command.name)
+        with self._store.write(N_("Body “{name}” recorded"), name=name) as unit:
+            existing = queries.find_committee_by_name(unit.session, name)
+            if existing is not None and existing.id != command.body_id:
+                raise CommitteeNameTakenError(
+                    N_("There is already a body named “{name}”: choose another name."), name=name
+                )
+            return unit.save(Committee, command.body_id, command).id
+
+    def remove_committee(self, body_id: int, version: int | None = None) -> None:
+        """Delete an unused committee. Raises ``CommitteeInUseError`` if records refer to it."""
+        with self._store.write("") as unit:
+            body = unit.load(Committee, body_id, version)
+            unit.label(N_("Body “{name}” removed"), name=body.name)
+            if queries.has_mandates(unit.session, body_id):
+                raise CommitteeInUseError(
+                    N_("“{name}” has mandates: it is kept for the record. End its mandates instead."), name=body.name
+                )
+            name = body.name
+            try:
+                unit.delete(body)
+            except UndoDependencyError as error:
+                raise CommitteeInUseError(
+                    N_(
+                        "“{name}” is used by a meeting, an event, an election, a decision or volunteer hours: "
+                        "it is kept for the record."
+                    ),
+                    name=name,
+                ) from error
+
+    def save_mandate(self, command: SaveMandate) -> int:
+        """Add or update a mandate and return its id.
+
+        Raises ``OverlappingMandateError``, ``CoOptionForbiddenError``, ``SeatLimitExceededError`` or
+        ``InvalidPredecessorError``.
+        """
+        assert command.person_id is not None
+        assert command.starts_on is not None
+        with self._store.write("") as unit:
+            person = unit.get(Party, command.person_id)
+            body = unit.get(Committee, command.body_id)
+            unit.label(N_("Mandate of {person} ({body}) recorded"), person=person.name, body=body.name)
+            end_on = resolve_planned_end(unit, body, command, load_predecessor(unit, command))
+            check_mandate_allowed(unit, body, command, end_on, person.name)
+            return unit.save(Mandate, command.mandate_id, command, planned_end_on=end_on).id
+
+    def end_mandate(self, command: EndMandate) -> None:
+        """Record a mandate's actual end date and the reason."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, command.mandate_id, command.version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(
+                N_("Mandate of {person} ended on {date}"), person=person.name, date=format_short_date(command.ended_on)
+            )
+            if command.ended_on < mandate.starts_on:
+                raise MandateDateOrderError(N_("The mandate would end before it starts: check the two dates."))
+            mandate.ended_on = command.ended_on
+            mandate.end_reason = collapse_spaces(command.reason)
+
+    def ratify(self, mandate_id: int, on: date, version: int | None = None) -> None:
+        """Record the date on which the assembly ratified a co-option (CA-4). Raises ``NotCoOptedError``."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, mandate_id, version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(N_("Co-option of {person} ratified"), person=person.name)
+            if mandate.origin is not MandateOrigin.CO_OPTED:
+                raise NotCoOptedError(N_("{person} was not co-opted: there is nothing to ratify."), person=person.name)
+            if on < mandate.starts_on:
+                raise MandateDateOrderError(N_("The mandate would be ratified before it starts: check the two dates."))
+            mandate.ratified_on = on
+
+    def remove_mandate(self, mandate_id: int, version: int | None = None) -> None:
+        """Delete a mandate entered by mistake; real mandates should be ended instead."""
+        with self._store.write("") as unit:
+            mandate = unit.load(Mandate, mandate_id, version)
+            person = unit.get(Party, mandate.person_id)
+            unit.label(N_("Mandate of {person} removed"), person=person.name)
+            if queries.is_mandate_replaced(unit.session, mandate_id):
+                raise CommitteeInUseError(
+                    N_("Somebody took the seat of {person} over: the mandate is kept for the record."),
+                    person=person.name,
+                )
+            used = N_("{person} was elected in a sitting: the mandate is kept for the record. End it instead.")
+            unit.delete(mandate, while_used=CommitteeInUseError(used, person=person.name))
+
+    def committee_details(self, on: date | None = None, assembly_on: date | None = None) -> tuple[CommitteeDetail, ...]:
+        """Return each committee's members, vacancies and warnings on a date (default: today).
+
+        ``assembly_on`` is the date of the next general assembly, if known.
+        """
+        with self._store.read() as unit:
+            return composition_and_vacancies.load_committee_details(unit.session, on or self._today(unit), assembly_on)
+
+    def overview(self) -> tuple[CommitteeDetail, ...]:
+        """Return today's details of each committee, with the next assembly and the warnings that meetings know of."""
+        with self._store.read() as unit:
+            session, today = unit.session, self._today(unit)
+            assembly_on = min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
+            warnings = defaultdict(list)
+            for load_warnings in COMMITTEE_WARNINGS.all():
+                for body_id, warning in load_warnings(session, today):
+                    warnings[body_id].append(warning)
+            return tuple(
+                replace(detail, warnings=(*detail.warnings, *warnings[detail.body.id]))
+                for detail in composition_and_vacancies.load_committee_details(session, today, assembly_on)
+            )
+
+    def committees_in_use(self) -> tuple[CommitteeRow, ...]:
+        """Return the committees that forms offer: commissions and clubs only if the association follows them."""
+        with self._store.read() as unit:
+            has_commissions = "volunteering" in association_queries.load_enabled_features(unit.session)
+            committees = queries.load_committee_rows(unit.session, self._today(unit))
+        return tuple(body for body in committees if has_commissions or body.kind not in JOINABLE_KINDS)
+
+    def officers(self, on: date | None = None) -> tuple[OfficerRow, ...]:
+        """Return the officers at the end of a date (default: today), with the details for the prefecture."""
+        with self._store.read() as unit:
+            return officers_and_declarations.load_officers(unit.session, on or self._today(unit))
+
+    def declarations(self, on: date | None = None) -> tuple[DeclarationRow, ...]:
+        """Return the declared and undeclared changes of officers, latest first."""
+        with self._store.read() as unit:
+            territory = association_queries.load_association_detail(unit.session).territory
+            return officers_and_declarations.load_declarations(unit.session, territory, on or self._today(unit))
+
+    def record_declaration(self, command: RecordDeclaration) -> int:
+        """Save the date and receipt of a declaration to the prefecture, and return its id."""
+        with self._store.write(N_("Declaration of the officers recorded")) as unit:
+            row = officers_and_declarations.find_declaration(unit.session, command.changed_on)
+            row = row or Declaration(changed_on=command.changed_on)
+            row.declared_on, row.receipt = command.declared_on, collapse_spaces(command.receipt)
+            return unit.add(row).id
+
+    def print_officers(
+        self, target: Path, changed_on: date, progress: Progress | None = None, *, invariant: bool = False
+    ) -> int:
+        """Write the PDF list of officers after a change, for the prefecture; return the number of pages."""
+        with self._store.read() as unit:
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
+            signatories = association_queries.load_signatories(unit.session)
+            change = officers_and_declarations.load_officers_change(
+                unit.session, changed_on - timedelta(days=1), changed_on
+            )
+        document = documents.build_officers_list(association, logo, change, signatories)
+        return write_officers(target, document, progress=progress, invariant=invariant)

@@ -1,0 +1,290 @@
+"""Total the votes of each poll, from a file's ballots or from anonymous totals, and check them."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any, NamedTuple
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+    BallotLine,
+    BallotStatus,
+    PollTitleResolver,
+    build_ballot_keys,
+    group_givers_by_holder,
+    may_cast,
+)
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.poll_and_answer_matching import (
+    VoteAnswerParser,
+    build_topic_title,
+    normalize_phrase,
+    parse_vote_choice,
+)
+from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.voting.rules.election_winners import (
+    RoundOutcome,
+    check_round_count,
+    compute_round_outcome,
+)
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.imported_ballots import (
+    BALLOT_COUNT_KEY,
+    BLANK,
+    CHOICES_BY_COUNT_KEY,
+    build_round_count,
+)
+from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage, find_missing_grades
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_types import VoteFile, VoteFileQuestion
+
+
+@dataclass(slots=True, kw_only=True, eq=False)
+class BallotBox:
+    """Hold the votes that a file brings to one poll.
+
+    ``counts`` is by college and answer key; ``voters`` maps each party id to the caster's id; ``votes`` totals their
+    votes by college. ``choices`` is by voter, only for a non-secret for-or-against vote. ``before`` holds the poll's
+    other counts. ``is_final`` means that no further votes follow.
+    """
+
+    poll: Poll
+    counts: dict[str, Counter[str]] = field(default_factory=lambda: defaultdict(Counter))
+    voters: dict[int, int] = field(default_factory=dict)
+    choices: dict[int, BallotChoice] = field(default_factory=dict)
+    votes: Counter[str] = field(default_factory=Counter)
+    before: tuple[GroupTally, ...] = ()
+    is_final: bool = False
+
+    @property
+    def total_counts(self) -> Counter[str]:
+        """Return the counts by answer, summed over all colleges."""
+        return sum(self.counts.values(), Counter())
+
+    def compute_outcome(
+        self, extra_votes: Mapping[str, int] | None = None, college: str = ""
+    ) -> VoteDecision | RoundOutcome | None:
+        """Compute the poll's result, optionally with extra votes in a college; None if weights are invalid."""
+        poll = self.poll
+        if poll.seats is not None:
+            seats = poll.seats
+            return compute_round_outcome(
+                seats.contenders,
+                build_round_count(self.total_counts + Counter(extra_votes)),
+                kind=seats.kind,
+                seats=seats.seats,
+                number=poll.round,
+                rounds=seats.rounds,
+                is_first_absolute=seats.is_first_absolute,
+                tie_break=seats.tie_break,
+            )
+        assert poll.stage is not None
+        assert poll.scales is not None
+        college_counts = (*self.counts.items(), *([(college, extra_votes)] if extra_votes else ()))
+        counted = (
+            *self.before,
+            *(GroupTally(college=name, tally=VoteTally.from_json(counts)) for name, counts in college_counts),
+        )
+        bases = replace(poll.scales.bases, present=sum(count.tally.total for count in counted), represented=0)
+        try:
+            return decide_stage(poll.stage, counted, replace(poll.scales, bases=bases))
+        except UserError:
+            return None
+
+    def could_outcome_change(self, votes: int) -> bool:
+        """Return whether ``votes`` more votes could change the result, by trying each extreme ballot."""
+        current = _get_outcome_key(self.compute_outcome())
+        for ballot in _iter_extreme_ballots(self.poll):
+            extra_votes = dict.fromkeys((*ballot, *([BALLOT_COUNT_KEY] if self.poll.seats else ())), votes)
+            if any(
+                _get_outcome_key(self.compute_outcome(extra_votes, college)) != current
+                for college in self.poll.colleges
+            ):
+                return True
+        return False
+
+
+def build_ballot_box(
+    poll: Poll, lines: Sequence[BallotLine], context: VoteImportContext, voted: set[int], *, has_choices: bool
+) -> BallotBox:
+    """Build a poll's ballot box from the counted lines of a file, including each voter's proxies."""
+    counted = [(line.party_id, line) for line in lines if line.status is BallotStatus.COUNTED and line.party_id]
+    givers_by_holder = group_givers_by_holder(context, (party_id for party_id, _line in counted))
+    ticks: dict[int, list[str]] = {}
+    for party_id, line in counted:
+        if line.ballots.get(poll.key) or not has_choices:
+            ticks.setdefault(party_id, []).extend(line.ballots.get(poll.key, ()))
+    carried = {party_id for party_id, line in counted if line.is_by_proxy}
+    box = BallotBox(poll=poll)
+    for party_id, party_ticks in ticks.items():
+        if party_id in poll.recused:
+            continue
+        ballot = build_ballot_keys(poll, party_ticks) if has_choices else ()
+        for voter_id in (party_id, *givers_by_holder.get(party_id, ())):
+            if may_cast(poll, voter_id, voted, context):
+                add_voter_to_box(
+                    box, voter_id, context.holders[voter_id] if voter_id in carried else party_id, context, ballot
+                )
+    return box
+
+
+def add_voter_to_box(
+    box: BallotBox, party_id: int, cast_by: int, context: VoteImportContext, ballot: Sequence[str] = ()
+) -> None:
+    """Add one voter's votes to a ballot box; without a ``ballot``, record only the participation."""
+    poll, elector = box.poll, context.electors[party_id]
+    college = "" if poll.colleges == ("",) else elector.college
+    box.voters[party_id] = cast_by
+    box.votes[college] += elector.votes
+    if ballot:
+        box.counts[college].update(dict.fromkeys((*ballot, *([BALLOT_COUNT_KEY] if poll.seats else ())), elector.votes))
+        if poll.is_for_or_against and not poll.is_secret:
+            box.choices[party_id] = CHOICES_BY_COUNT_KEY[ballot[0]]
+
+
+def _iter_extreme_ballots(poll: Poll) -> Iterator[tuple[str, ...]]:
+    for subject in poll.subjects:
+        best = next(iter(poll.get_grades(subject)), subject)
+        yield (
+            best,
+            *(list(grades)[-1] for other in poll.subjects if other != subject and (grades := poll.get_grades(other))),
+        )
+    if poll.seats is not None:
+        yield tuple(list(grades)[-1] for other in poll.subjects if (grades := poll.get_grades(other)))
+
+
+def _get_outcome_key(outcome: VoteDecision | RoundOutcome | None) -> object:
+    if isinstance(outcome, RoundOutcome):
+        return set(outcome.elected), outcome.tie
+    if outcome is None or outcome.ranking is None:
+        return outcome and (outcome.is_adopted, outcome.awaits_casting)
+    return outcome.ranking.retained, outcome.ranking.staying
+
+
+_TOPIC_HEADERS = split_header_words("résolution, question, motion, scrutin, sujet, titre")
+_ANSWER_HEADERS = split_header_words("réponse, answer, choix, candidat, option")
+_TOTAL_HEADERS = split_header_words("total, voix, votes, suffrages, count")
+
+
+class AnswerTotal(NamedTuple):
+    """Hold the votes for one answer to a question. ``shown`` labels an answer known only by position."""
+
+    topic: str
+    answer: str
+    votes: int
+    shown: str = ""
+
+
+def parse_table_totals(file: VoteFile) -> list[AnswerTotal] | None:
+    """Parse a table of vote totals with one line per question or answer; None for a table of voters."""
+    headers = [normalize_phrase(header) for header in file.headers]
+    topic = next((index for word in _TOPIC_HEADERS for index, header in enumerate(headers) if header == word), None)
+    if topic is None or not file.rows:
+        return None
+    numbers = [index for index in range(len(headers)) if all(_is_count(row.cells[index] or "0") for row in file.rows)]
+    choices = [index for index in numbers if parse_vote_choice(file.headers[index])]
+    lines = ((build_topic_title(file.headers[topic], row.cells[topic]), row.cells) for row in file.rows)
+    if len(choices) > 1 and len({row.cells[topic] for row in file.rows}) == len(file.rows):
+        return [
+            AnswerTotal(title, file.headers[index], int(cells[index] or 0))
+            for title, cells in lines
+            for index in choices
+        ]
+    answer = next((index for index, header in enumerate(headers) if header in _ANSWER_HEADERS), None)
+    total = next((index for index in numbers if headers[index] in _TOTAL_HEADERS), None)
+    if answer is None or total is None or len(headers) > 3:
+        return None
+    return [AnswerTotal(title, cells[answer], int(cells[total] or 0)) for title, cells in lines]
+
+
+def _is_count(cell: str) -> bool:
+    return cell.isdecimal() and len(cell) < 8
+
+
+def parse_result_totals(
+    results: Sequence[Sequence[Any]], questions: Sequence[VoteFileQuestion]
+) -> list[AnswerTotal] | None:
+    """Parse the totals of a Belenios or Helios result; None if they do not match the questions."""
+    if questions and len(questions) != len(results):
+        return None
+    totals: list[AnswerTotal] = []
+    for number, result in enumerate(results, start=1):
+        question = questions[number - 1] if questions else None
+        topic = question.text if question else _("Question {number}", number=number)
+        if result and isinstance(result[0], list):
+            totals += _count_graded_ballots(topic, result, question)
+        elif question is None:
+            for index, votes in enumerate(result, start=1):
+                shown = _("{question}, answer {rank} ({votes})", question=topic, rank=index, votes=votes)
+                totals.append(AnswerTotal(topic, str(index), votes, shown))
+        elif result:
+            answers = ["blank"] * question.has_blank + list(question.answers)
+            if len(answers) != len(result):
+                return None
+            totals += [AnswerTotal(topic, answer, votes) for answer, votes in zip(answers, result, strict=True)]
+    return totals
+
+
+def _count_graded_ballots(
+    topic: str, ballots: Sequence[Sequence[int]], question: VoteFileQuestion | None
+) -> Iterator[AnswerTotal]:
+    """Count graded ballots as Belenios does: all zeros is blank, a missing or unknown grade is null."""
+    names = question.answers if question else [chr(ord("A") + index) for index in range(len(ballots[0]))]
+    grades = question.grades if question else ()
+    counts: Counter[tuple[str, str]] = Counter()
+    for ballot in ballots:
+        if len(ballot) == len(names) and all(0 < grade <= (len(grades) or grade) for grade in ballot):
+            for name, grade in zip(names, ballot, strict=True):
+                counts[f"{topic} [{name}]", grades[grade - 1] if grades else str(grade)] += 1
+        else:
+            counts[topic, "null" if any(ballot) else "blank"] += 1
+    return (AnswerTotal(*key, votes) for key, votes in sorted(counts.items()))
+
+
+def map_totals_to_polls(
+    totals: Sequence[AnswerTotal], context: VoteImportContext, parser: VoteAnswerParser, topics: PollTitleResolver
+) -> dict[str, Counter[str]]:
+    """Group the recognised totals by poll key and answer key, skipping the others."""
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    for total in totals:
+        key, _colon, subject = (topics.resolve_title(total.topic) or "").partition(":")
+        if not key:
+            continue
+        poll = context.polls_by_key[key]
+        ticks = (
+            parser.parse_cell(poll, subject, total.answer, label=total.shown) if total.votes and poll.is_open else ()
+        )
+        # Having no opinion on one candidate does not make the ballot blank.
+        counts[key].update(dict.fromkeys(set(ticks or ()) - ({BLANK} if subject else set()), total.votes))
+    return dict(counts)
+
+
+def compute_remaining_votes(poll: Poll, counts: Mapping[str, int], key: str, votes: int) -> int:
+    """Compute the count of answer ``key`` if it receives all ``votes`` not given to other answers."""
+    subject = next((option for option in poll.subjects if key in poll.get_grades(option)), None)
+    if subject is None and poll.stage is not None:
+        return max(0, votes - VoteTally.from_json({**counts, key: 0}).total)
+    rivals = {*(poll.count_labels if subject is None else poll.get_grades(subject)), *poll.neutral_choices} - {key}
+    return max(0, votes - sum(counts.get(rival, 0) for rival in rivals))
+
+
+def find_totals_mismatch(
+    poll: Poll, counts: Mapping[str, int], votes: int, *, is_at_most: bool = False
+) -> Reason | None:
+    """Return a message if a poll's totals do not fit the voters' ``votes``, else None."""
+    if poll.seats is not None:
+        try:
+            check_round_count(build_round_count({**counts, BALLOT_COUNT_KEY: votes}), poll.seats.kind, poll.seats.seats)
+        except UserError as error:
+            return error.message, error.values
+        return None
+    assert poll.stage is not None
+    tally = VoteTally.from_json(counts)
+    if tally.total > votes or (tally.total < votes and not is_at_most):
+        return N_("The totals make {total} votes and the voters have {votes}."), {"total": tally.total, "votes": votes}
+    return find_missing_grades(poll.stage, (GroupTally(tally=tally),))

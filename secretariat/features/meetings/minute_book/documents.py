@@ -1,0 +1,165 @@
+"""Build the documents that go with signed minutes: the register, cover letters and the guide for the prefecture."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules import Territory
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee, MailAttachment
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.features.meetings.documents import build_meeting_values
+from secretariat.features.meetings.minute_book.rows import PostMeetingTasks, SealRow, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rules import format_fingerprint
+from secretariat.features.meetings.minutes.documents import build_minutes_signatories
+from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline, escape_markdown_lines
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.features.meetings.rows import MeetingDetail, MinutesDraft
+from secretariat.features.meetings.rules import LOCKED_MINUTES
+from secretariat.features.meetings.text import OF_MEETING
+from secretariat.pdf.letter_content import LetterParagraphs, LetterPart
+from secretariat.pdf.printed_list import PdfColumn, PrintedList
+
+
+def build_erratum_document(
+    draft: MinutesDraft, facts: MeetingFacts, text: str, corrected: SignedDocumentRow
+) -> MinutesContent:
+    """Build the printable correction of signed minutes, with the same two signatories."""
+    meeting = draft.meeting
+    return MinutesContent(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("Erratum to the minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+        subtitle=f"{format_date(meeting.held_on)} · {meeting.reference}",
+        facts=((_("Corrects"), corrected.citation),),
+        body="\n\n".join(escape_markdown_lines(text)),
+        signatories=build_minutes_signatories(facts),
+    )
+
+
+def build_extract_source_notes(draft: MinutesDraft, documents: Sequence[SignedDocumentRow]) -> tuple[str, ...]:
+    """Return the lines by which an extract cites its source minutes and their errata."""
+    if draft.meeting.minutes_state not in LOCKED_MINUTES:
+        return (_("The minutes from which this is taken are not signed yet."),)
+    marks = tuple(document.citation for document in documents)
+    return (*marks, _("These minutes were corrected: read their errata too.")) if len(documents) > 1 else marks
+
+
+def build_minute_book_listing(
+    association: AssociationDetail, logo: bytes | None, rows: Sequence[SealRow], zone: ZoneInfo, latest_citation: str
+) -> PrintedList:
+    """Build the printable index of the minute book: number, date, meeting and fingerprints."""
+    return PrintedList(
+        letterhead=build_letterhead(association, logo),
+        title=_("Register of minutes"),
+        columns=(
+            PdfColumn(title=_("No."), width=9.0),
+            PdfColumn(title=_("Sealed on"), width=20.0),
+            PdfColumn(title=_("Kind"), width=25.0),
+            PdfColumn(title=_("Meeting"), width=40.0),
+            PdfColumn(title=_("Fingerprint on its pages"), width=38.0),
+            PdfColumn(title=_("Fingerprint of the seal"), width=38.0),
+        ),
+        rows=tuple(
+            (
+                str(row.number),
+                format_short_date(row.sealed_at.astimezone(zone).date()),
+                _(row.kind.label),
+                f"{row.title}, {format_date(row.held_on)} · {row.reference}",
+                format_fingerprint(row.printed),
+                format_fingerprint(row.fingerprint),
+            )
+            for row in rows
+        ),
+        notes=(
+            _("Each fingerprint is that of the content and of the fingerprint before it. Keep this page apart."),
+            *filter(None, (latest_citation,)),
+        ),
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class MinutesLetters(LetterCorrespondence):
+    """Produce a cover letter that cites the fingerprints; ``documents`` maps enclosure keys to files."""
+
+    detail: MeetingDetail
+    marks: tuple[str, ...]
+    documents: Mapping[str, MailAttachment]
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        return build_meeting_values(self.detail)
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        return LetterParagraphs(paragraphs=self.marks, is_boxed=True) if self.marks else None
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the cover letter PDF and the accompanying documents that ``keys`` selects."""
+        return (
+            *super().build_enclosures(addressee, keys),
+            *(file for key, file in self.documents.items() if key in keys),
+        )
+
+
+def build_filing_guide(
+    draft: MinutesDraft, tasks: PostMeetingTasks, file_names: Sequence[str], missing: Sequence[str]
+) -> MinutesContent:
+    """Build the page that explains how and when to file the documents of a meeting.
+
+    The page is for the person who files them and is not sent.
+    """
+    blocks = [format_markdown_heading(_("In this folder")), _format_bullets(file_names)]
+    if missing:
+        blocks += [format_markdown_heading(_("Still to complete")), _format_bullets(missing)]
+    blocks.append(format_markdown_heading(_("For the prefecture")))
+    if tasks.deadline is None:
+        blocks.append(_("Neither the persons in charge nor the statutes changed: nothing is to be declared."))
+    else:
+        blocks.append(
+            _(
+                "To be declared to the registry of associations by {date} (law of 1 July 1901, article 5).",
+                date=f"**{format_long_date(tasks.deadline.target)}**",
+            )
+        )
+        blocks.append(
+            _format_bullets(_build_steps(tasks, has_forms=draft.association.territory is Territory.METROPOLE))
+        )
+    blocks += [
+        format_markdown_heading(_("For the bank")),
+        _(
+            "When those who sign for the account change, a bank usually asks for the certified extract, the list of "
+            "the persons in charge, the statutes, the receipt of the prefecture and an identity paper of each signer."
+        ),
+    ]
+    return MinutesContent(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("What to do with this folder"),
+        subtitle=f"{draft.meeting.title} · {draft.meeting.reference}",
+        body="\n\n".join(blocks),
+    )
+
+
+def _build_steps(tasks: PostMeetingTasks, *, has_forms: bool) -> list[str]:
+    steps = [_("Print the minutes or their extract, have them signed by hand, and join them.")]
+    if tasks.has_other_officers:
+        steps.append(_("Join the list of the persons in charge."))
+    if tasks.amending:
+        steps.append(_("Join the updated statutes, dated and signed by two of the persons in charge."))
+    if has_forms:
+        steps.append(_("Declare on line, or by post to the registry of the department of the seat."))
+        if tasks.has_other_officers:
+            steps.append(_("By post, the persons in charge are declared on the form Cerfa no. 13971."))
+        if tasks.amending:
+            steps.append(_("By post, a change of the statutes is declared on the form Cerfa no. 13972."))
+    return [*steps, _("Keep the receipt, and note the declaration in the program.")]
+
+
+def _format_bullets(texts: Sequence[str]) -> str:
+    return "\n".join(f"- {escape_markdown_inline(text)}" for text in texts)

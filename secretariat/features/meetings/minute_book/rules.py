@@ -1,0 +1,286 @@
+"""Compute, verify and print the hash chains of signed and sealed minutes, and find the articles that they amend."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.text_normalization import normalize
+from secretariat.features.meetings.rules import MinutesState, Reason
+
+CONTENT_FORMAT = 2
+"""Version of the hashed content. In format 1, approval preceded signing and the seal held the facts."""
+
+
+class SealKind(TextChoices):
+    MINUTES = "minutes", N_("Minutes")
+    ERRATUM = "erratum", N_("Erratum")
+
+
+KIND_LABELS = get_choice_labels(SealKind)
+
+
+def next_minutes_state(current: MinutesState, *, asks_approval: bool) -> MinutesState | None:
+    """Return the next state: signed, approved if required, sealed, then None (decision 050)."""
+    if current is MinutesState.SIGNED:
+        return MinutesState.APPROVED if asks_approval else MinutesState.SEALED
+    if current is MinutesState.APPROVED:
+        return MinutesState.SEALED
+    return None if current is MinutesState.SEALED else MinutesState.SIGNED
+
+
+def to_canonical_json(content: Mapping[str, Any]) -> str:
+    """Serialise to JSON deterministically: sorted keys, no spaces, no ASCII escapes."""
+    return json.dumps(content, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+
+
+def compute_chain_fingerprint(previous: str, content: str) -> str:
+    """Return the SHA-256 of the previous fingerprint and the content, as 64 hexadecimal digits."""
+    return hashlib.sha256(f"{previous}\n{content}".encode()).hexdigest()
+
+
+def format_fingerprint(fingerprint: str) -> str:
+    """Split a fingerprint into groups of eight digits for reading aloud."""
+    return " ".join(fingerprint[start : start + 8] for start in range(0, len(fingerprint), 8))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChainLink:
+    """Hold the stored and the current values of one signed or sealed document, for verification.
+
+    ``number`` is the minute book number, 0 if not sealed. ``meeting`` is a label for messages. ``stated`` holds the
+    columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is missing.
+    ``facts`` is the current meeting snapshot, None for an erratum. ``is_marked`` is true if the state of the meeting
+    still matches the document.
+    """
+
+    number: int
+    kind: SealKind
+    meeting: str
+    content: str
+    previous: str
+    fingerprint: str
+    pdf_digest: str
+    pdf_found: str
+    stated: Mapping[str, Any]
+    facts: Mapping[str, Any] | None
+    is_marked: bool
+    has_annexes: bool = True
+
+    @property
+    def name(self) -> str:
+        """Return the label of the document in verification messages."""
+        if self.number:
+            return _("No. {number} of the register ({meeting})", number=self.number, meeting=self.meeting)
+        if self.kind is SealKind.MINUTES:
+            return _("The signed record ({meeting})", meeting=self.meeting)
+        return _("The erratum ({meeting})", meeting=self.meeting)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BrokenLink:
+    """Describe the first inconsistency in a chain; ``number`` is 0 for an unsealed document."""
+
+    number: int
+    reason: Reason
+
+    def __str__(self) -> str:
+        message, values = self.reason
+        return _(message, **values)
+
+
+def find_first_broken_link(
+    seals: Sequence[ChainLink], issued_count: int, signed: Sequence[ChainLink] = ()
+) -> BrokenLink | None:
+    """Verify the chain of seals, then that of signatures, and return the first failure or None.
+
+    ``issued_count`` is the number of minute book numbers allocated.
+    """
+    for expected in range(1, max(issued_count, len(seals)) + 1):
+        if expected > len(seals) or seals[expected - 1].number != expected:
+            missing = N_("No. {number} of the register is missing.")
+            return BrokenLink(number=expected, reason=(missing, {"number": expected}))
+    return (
+        _find_chain_break(seals)
+        or _find_chain_break(signed)
+        or _find_broken_quote((*seals, *signed))
+        or _find_unsigned_or_duplicate(seals, signed)
+    )
+
+
+def _find_chain_break(chain: Iterable[ChainLink]) -> BrokenLink | None:
+    previous, previous_pdf = "", ""
+    for link in chain:
+        if (message := _find_flaw(link, previous, previous_pdf)) is not None:
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+        previous, previous_pdf = link.fingerprint, link.pdf_digest
+    return None
+
+
+def _find_broken_quote(links: Sequence[ChainLink]) -> BrokenLink | None:
+    """Find a link whose quoted fingerprints and PDF digests no longer match the other chain."""
+    digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in links}
+    for link in links:
+        if not json.loads(link.content).get("quotes", {}).items() <= digest_by_fingerprint.items():
+            message = N_("{paper} quotes a paper that is no longer in the file as it was.")
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    return None
+
+
+def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
+    """Find a non-legacy seal without a signed document, or a meeting with two sets of minutes."""
+
+    def document_key(link: ChainLink) -> tuple[int, SealKind, str]:
+        return link.stated["meeting_id"], link.kind, link.pdf_digest
+
+    signed_keys = set(map(document_key, signed))
+    for link in seals[signed[0].stated["after_seal"] :] if signed else ():
+        if document_key(link) not in signed_keys:
+            message = N_("{paper}: the archived PDF is not one that was signed.")
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    minutes: dict[int, str] = {}
+    for link in (*seals, *signed):
+        meeting_id, kind, pdf = document_key(link)
+        if kind is SealKind.MINUTES and minutes.setdefault(meeting_id, pdf) != pdf:
+            message = N_("{paper}: this meeting already has other minutes.")
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    return None
+
+
+def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
+    if link.previous != previous:
+        return N_("{paper} does not follow the one before it.")
+    if compute_chain_fingerprint(link.previous, link.content) != link.fingerprint:
+        return N_("{paper}: the content no longer has its fingerprint.")
+    content = json.loads(link.content)
+    if content["previous_pdf"] != previous_pdf:
+        return N_("{paper}: the PDF of the one before it was exchanged.")
+    if any(content.get(name) != value for name, value in link.stated.items()):
+        return N_("{paper}: its number, title or day was changed.")
+    if not link.pdf_found:
+        return N_("{paper}: the archived PDF is gone.")
+    if link.pdf_found != link.pdf_digest or link.pdf_found != content.get("pdf", link.pdf_found):
+        return N_("{paper}: the archived PDF was changed.")
+    if not link.has_annexes:
+        return N_("{paper}: an annex was changed, or is gone.")
+    if link.facts is None:
+        return None
+    if not link.is_marked:
+        return N_("{paper}: the meeting is no longer marked as signed or sealed.")
+    stored, current = content["facts"], json.loads(to_canonical_json(link.facts))
+    if "body" in stored["minutes"] and not _matches_sealed(stored["minutes"], current["minutes"]):
+        return N_("{paper}: the text of the minutes was changed.")
+    return None if _matches_sealed(stored, current) else N_("{paper}: what was recorded of the meeting was changed.")
+
+
+def _matches_sealed(sealed: Any, current: Any) -> bool:
+    """Return whether all sealed values are unchanged, ignoring columns and tables added since."""
+    if isinstance(sealed, dict) and isinstance(current, dict):
+        return all(name in current and _matches_sealed(value, current[name]) for name, value in sealed.items())
+    if isinstance(sealed, list) and isinstance(current, list):
+        return len(sealed) == len(current) and all(map(_matches_sealed, sealed, current))
+    return bool(sealed == current)
+
+
+_NUMBER = r"\d+(?:[.-]\d+)*(?:er\b)?(?: (?:bis|ter)\b)?"
+_ARTICLES = re.compile(rf"\bart(?:icles?|\.)? ?({_NUMBER}(?:(?: ?, ?| et | and ){_NUMBER})*)(.{{0,24}})")
+_OF_ANOTHER_TEXT = re.compile(r" (de la loi|du decret|du code|du reglement|of the (law|decree|code|internal))")
+
+
+def parse_article_numbers(text: str) -> tuple[str, ...]:
+    """Extract the statute article numbers cited in a text, ignoring those of laws and internal rules.
+
+    Example: « les articles 9 et 12 bis » gives « 9 » and « 12 bis ».
+    """
+    normalized, numbers, offset = " ".join(normalize(text).split()), list[str](), 0
+    while (match := _ARTICLES.search(normalized, offset)) is not None:
+        if not _OF_ANOTHER_TEXT.match(match[2]):
+            numbers += ["1" if number == "1er" else number for number in re.findall(_NUMBER, match[1])]
+        offset = match.end(1)
+    return tuple(dict.fromkeys(numbers))
+
+
+MIN_FINGERPRINT_DIGITS = 16
+"""Minimum length of a typed fingerprint: forging 16 matching digits takes 2⁶⁴ attempts."""
+
+_PRINTED = re.compile(
+    r"SHA.?256[\s:]*(?P<own>[0-9a-f]{64})(?![0-9a-f])|(?<![0-9a-z])(?P<quoted>[0-9a-f]{8}(?:[\s>]+[0-9a-f]{8}){7})\b"
+)
+_TYPED = re.compile(rf"[0-9a-f]{{{MIN_FINGERPRINT_DIGITS},64}}")
+
+
+class NoFingerprintError(UserError):
+    """The typed text or the chosen document contains no fingerprint."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FingerprintEvidence:
+    """Hold a fingerprint, or its first digits, found outside the association file.
+
+    ``page`` is the page text if this is the document's own fingerprint. ``pdf_digest`` and the label ``about`` come
+    from the workstation's log.
+    """
+
+    fingerprint: str
+    page: str = ""
+    pdf_digest: str = ""
+    about: str = ""
+
+
+def format_signed_name(kind: SealKind, reference: str, signed_on: date) -> str:
+    """Name signed minutes or an erratum, e.g. « Procès-verbal 2027-AGO-01, signé le 24/06/2027 »."""
+    if kind is SealKind.MINUTES:
+        return _("Minutes {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
+    return _("Erratum to {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
+
+
+def format_sealed_name(number: int) -> str:
+    """Name a minute book entry, e.g. « Registre des procès-verbaux, n° 3 »."""
+    return _("Register of minutes, no. {number}", number=number)
+
+
+def format_fingerprint_footer(name: str, fingerprint: str) -> str:
+    """Format the footer printed on each page of a signed document."""
+    return f"{name} · SHA-256 {fingerprint}"
+
+
+def format_fingerprint_citation(name: str, fingerprint: str) -> str:
+    """Format the line by which another document cites a signed one."""
+    return f"{name} · SHA-256 {format_fingerprint(fingerprint)}"
+
+
+def extract_fingerprints(page: str) -> list[FingerprintEvidence]:
+    """Find the fingerprints in the text of a page or e-mail, including quoted replies."""
+    return [
+        FingerprintEvidence(fingerprint=match["own"], page=page)
+        if match["own"]
+        else FingerprintEvidence(fingerprint=_strip_separators(match["quoted"]))
+        for match in _PRINTED.finditer(page)
+    ]
+
+
+def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
+    """Parse a whole or partial fingerprint entered by the user. Raises ``NoFingerprintError``."""
+    digits = _strip_separators(re.split(r"sha.?256[\s:]*", text.lower())[-1])
+    if not _TYPED.fullmatch(digits):
+        raise NoFingerprintError(
+            N_("Type at least the first {count} signs that follow “SHA-256”: digits, and letters from a to f."),
+            count=MIN_FINGERPRINT_DIGITS,
+        )
+    return FingerprintEvidence(fingerprint=digits)
+
+
+def equal_ignoring_whitespace(first: str, second: str) -> bool:
+    return "".join(first.split()) == "".join(second.split())
+
+
+def _strip_separators(text: str) -> str:
+    return re.sub(r"[\s>]", "", text)

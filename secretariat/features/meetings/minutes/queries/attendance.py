@@ -1,0 +1,361 @@
+"""Load, for the minutes, who arrived, left or held a proxy, who may speak, and how the quorum changed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, replace
+from datetime import datetime, time, timedelta
+from itertools import pairwise
+from zoneinfo import ZoneInfo
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import name_key
+from secretariat.features.association.rules import QuorumBase
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
+from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames, build_surname_sort_key
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind, QuorumFact
+from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
+from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerPresence
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.proxies.rules import ProxyStatus, ReceivedProxy
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.queries import load_attendance_at
+from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
+
+_MICROSECOND = timedelta(microseconds=1)
+_DEPARTURE_PROXY_WINDOW = timedelta(minutes=2)
+
+
+class AttendanceTimeline:
+    """Report the movements after the opening in order, each of them once."""
+
+    def __init__(self, detail: LiveMeetingDetail, names: ParticipantNames) -> None:
+        self._detail, self._names = detail, names
+        self._zone = ZoneInfo(detail.meeting.time_zone)
+        self._reported_until = detail.opened_at or detail.now
+        self._in_session_proxies = {proxy.id: proxy for proxy in detail.proxies if proxy.is_given_in_session}
+
+    def to_local_time(self, at: datetime) -> time:
+        """Convert an instant to the meeting's local time, truncated to the minute."""
+        return at.astimezone(self._zone).time().replace(second=0, microsecond=0)
+
+    def pop_movements_until(
+        self, at: datetime | None, *, is_vote: bool = True, took_part: Collection[int] = ()
+    ) -> tuple[MovementFact, ...]:
+        """Return the arrivals, departures and handovers since the last call, up to ``at`` (None for all).
+
+        With ``is_vote``, people who left are marked as missing the vote at ``at``, unless listed in ``took_part``.
+        """
+        if self._detail.opened_at is None:
+            return ()
+        since = self._reported_until
+        rows = [row for row in self._detail.movements if row.at > since and (at is None or row.at <= at)]
+        facts = [
+            (row.at, 0, replace(fact, key=build_entry_key(MinutesEntryKind.MOVEMENT, row.id)))
+            for row in rows
+            if (fact := self._build_movement(row, at if is_vote and row.party_id not in took_part else None))
+            is not None
+        ]
+        facts += [(when, 1, fact) for when, fact in self._iter_proxy_changes(since, at)]
+        facts += [
+            (when, 2, fact)
+            for when, fact in self._iter_officer_changes()
+            if since < when and (at is None or when <= at)
+        ]
+        self._reported_until = max(since, at) if at is not None else datetime.max.replace(tzinfo=self._zone)
+        return tuple(
+            replace(fact, instant=when) for when, _rank, fact in sorted(facts, key=lambda timed_fact: timed_fact[:2])
+        )
+
+    def _build_movement(self, row: MovementRow, vote_at: datetime | None) -> MovementFact | None:
+        before, after = self._detail.snapshot(row.at - _MICROSECOND), self._detail.snapshot(row.at)
+        who = self._names.format_party(row.party_id)
+        if row.kind is MovementKind.LEFT:
+            return self._build_departure(row, who, before, after, vote_at)
+        previous_mode = before.present.get(row.party_id) or before.guests.get(row.party_id)
+        if previous_mode is not None:
+            # Switching between room and remote is not an arrival: the stay and its proxies continue.
+            return None if previous_mode is row.mode else self._build_mode_change(row, who)
+        holder = before.all_represented.get(row.party_id)
+        resumed = [g for g, h in after.all_represented.items() if h == row.party_id and g not in before.all_represented]
+        has_left = any(
+            movement.party_id == row.party_id and movement.kind is MovementKind.LEFT and movement.at <= row.at
+            for movement in self._detail.movements
+        )
+        return MovementFact(
+            at=self.to_local_time(row.at),
+            who=who,
+            moved=MovementFactKind.CAME_BACK if has_left else MovementFactKind.JOINED,
+            is_remote=row.mode is ParticipationMode.REMOTE,
+            resumed=self._names.format_parties(resumed) if has_left else (),
+            brought=() if has_left else self._names.format_parties(resumed),
+            fallen_holder=self._names.format_party(holder) if holder is not None else None,
+        )
+
+    def _build_mode_change(self, row: MovementRow, who: FormattedName) -> MovementFact:
+        return MovementFact(
+            at=self.to_local_time(row.at),
+            who=who,
+            moved=MovementFactKind.PASSED,
+            is_remote=row.mode is ParticipationMode.REMOTE,
+        )
+
+    def _build_departure(
+        self,
+        row: MovementRow,
+        who: FormattedName,
+        before: PresenceSnapshot,
+        after: PresenceSnapshot,
+        vote_at: datetime | None,
+    ) -> MovementFact:
+        given_proxy = self._find_departure_proxy(row)
+        held_ids = {
+            proxy.proxy_id for proxy in before.evaluated_proxies if proxy.counts and proxy.holder_id == row.party_id
+        }
+        lost = {
+            proxy.giver_id: proxy.standing
+            for proxy in after.evaluated_proxies
+            if proxy.proxy_id in held_ids and proxy.giver_id not in after.voters()
+        }
+
+        def list_givers(*statuses: ProxyStatus) -> tuple[FormattedName, ...]:
+            return self._names.format_parties(giver for giver, status in lost.items() if status in statuses)
+
+        votes_later = vote_at is not None and row.party_id in self._detail.snapshot(vote_at).voters()
+        return MovementFact(
+            at=self.to_local_time(row.at),
+            who=who,
+            moved=MovementFactKind.LEFT,
+            gives_to=self._names.format_party(given_proxy.holder_id)
+            if given_proxy is not None and given_proxy.holder_id is not None
+            else None,
+            lapsed=list_givers(ProxyStatus.LAPSED),
+            suspended=list_givers(ProxyStatus.SUSPENDED),
+            to_reassign=list_givers(ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED),
+            missed_vote=vote_at is not None and given_proxy is None and not votes_later,
+        )
+
+    def _find_departure_proxy(self, row: MovementRow) -> ReceivedProxy | None:
+        """Find the proxy that a party gave when leaving, or None."""
+        for proxy in self._in_session_proxies.values():
+            if proxy.giver_id == row.party_id and row.at <= proxy.received_at <= row.at + _DEPARTURE_PROXY_WINDOW:
+                return proxy
+        return None
+
+    def _iter_officer_changes(self) -> Iterable[tuple[datetime, MovementFact]]:
+        """Yield (time, fact) for each change of chair or secretary."""
+        for rank, (former, present) in enumerate(pairwise(self._detail.officers)):
+            chair, secretary = self._names.format_chair(present), self._names.format_typed_name(present.secretary)
+            assert present.since is not None
+            hour = self.to_local_time(present.since)
+            if chair is not None and former.is_chair_replaced_by(present):
+                key = build_entry_key(MinutesEntryKind.OFFICERS, rank, "chair")
+                yield present.since, MovementFact(at=hour, who=chair, moved=MovementFactKind.TOOK_CHAIR, key=key)
+            if secretary is not None and former.is_secretary_replaced_by(present):
+                key = build_entry_key(MinutesEntryKind.OFFICERS, rank, "minutes")
+                yield present.since, MovementFact(at=hour, who=secretary, moved=MovementFactKind.TOOK_MINUTES, key=key)
+
+    def _iter_proxy_changes(self, since: datetime, until: datetime | None) -> Iterable[tuple[datetime, MovementFact]]:
+        """Yield (time, fact) for proxies reassigned, or given during the meeting other than on leaving."""
+        reported_ids = {
+            departure_proxy.id
+            for row in self._detail.movements
+            if row.kind is MovementKind.LEFT and (departure_proxy := self._find_departure_proxy(row)) is not None
+        }
+        for proxy in self._detail.proxies:
+            steps = [
+                (assignment.at, assignment.holder_id, MovementFactKind.RECEIVED) for assignment in proxy.assignments
+            ]
+            if proxy.id in self._in_session_proxies and proxy.id not in reported_ids and proxy.holder_id is not None:
+                steps.append((proxy.received_at, proxy.holder_id, MovementFactKind.GAVE))
+            for rank, (when, holder, moved) in enumerate(steps):
+                if since < when and (until is None or when <= until):
+                    yield (
+                        when,
+                        MovementFact(
+                            at=self.to_local_time(when),
+                            who=self._names.format_party(proxy.giver_id),
+                            moved=moved,
+                            gives_to=self._names.format_party(holder),
+                            key=build_entry_key(MinutesEntryKind.PROXY, proxy.id, rank),
+                        ),
+                    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingTimeSpan:
+    """Hold a period of a meeting; without ``end`` it lasts until the closing."""
+
+    start: datetime
+    end: datetime | None = None
+
+    def covers(self, at: datetime) -> bool:
+        return self.start <= at and (self.end is None or at < self.end)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyPeriod:
+    """Hold a period during which a holder voted for a giver; ``ending`` is the proxy's status after it."""
+
+    proxy_id: int
+    giver_id: int
+    holder_id: int
+    span: MeetingTimeSpan
+    ending: ProxyStatus | None = None
+
+
+def compute_presence_spans(detail: LiveMeetingDetail, mode: ParticipationMode) -> dict[int, list[MeetingTimeSpan]]:
+    """Compute, by party id, the periods spent at the meeting in one mode (in the room or remote)."""
+    spans: dict[int, list[MeetingTimeSpan]] = {}
+    since: dict[int, datetime] = {}
+    for row in detail.movements:
+        start = since.pop(row.party_id, None)
+        if start is not None:
+            spans.setdefault(row.party_id, []).append(MeetingTimeSpan(start=start, end=row.at))
+        if row.kind is MovementKind.ARRIVED and row.mode is mode:
+            since[row.party_id] = row.at
+    for party_id, start in since.items():
+        spans.setdefault(party_id, []).append(MeetingTimeSpan(start=start))
+    return spans
+
+
+def compute_proxy_periods(detail: LiveMeetingDetail, opened_at: datetime) -> tuple[ProxyPeriod, ...]:
+    """Compute the periods during which each proxy counted, from the opening on, ordered by start."""
+    running: dict[int, ProxyPeriod] = {}
+    done: list[ProxyPeriod] = []
+    for at in _list_proxy_change_times(detail, opened_at):
+        judged = {proxy.proxy_id: proxy for proxy in detail.snapshot(at).evaluated_proxies}
+        for proxy_id, period in list(running.items()):
+            current = judged.get(proxy_id)
+            if current is None or not current.counts or current.holder_id != period.holder_id:
+                ending = None if current is None or current.counts else current.standing
+                done.append(replace(period, span=MeetingTimeSpan(start=period.span.start, end=at), ending=ending))
+                del running[proxy_id]
+        for proxy_id, current in judged.items():
+            if current.counts and current.holder_id is not None and proxy_id not in running:
+                running[proxy_id] = ProxyPeriod(
+                    proxy_id=proxy_id,
+                    giver_id=current.giver_id,
+                    holder_id=current.holder_id,
+                    span=MeetingTimeSpan(start=at),
+                )
+    return tuple(
+        sorted((*done, *running.values()), key=lambda proxy_period: (proxy_period.span.start, proxy_period.proxy_id))
+    )
+
+
+def _list_proxy_change_times(detail: LiveMeetingDetail, opened_at: datetime) -> list[datetime]:
+    """List the opening and each later instant at which a proxy may start or stop counting."""
+    party_ids = {party_id for proxy in detail.proxies for party_id in (proxy.giver_id, *proxy.holders)}
+    party_ids.add(detail.president_id)
+    instants = {row.at for row in detail.movements if row.party_id in party_ids}
+    for proxy in detail.proxies:
+        instants |= {proxy.received_at, *(assignment.at for assignment in proxy.assignments)}
+        instants |= {proxy.withdrawn_at} if proxy.withdrawn_at is not None else set()
+    until = detail.closed_at or detail.now
+    return [opened_at, *sorted(at for at in instants if opened_at < at < until)]
+
+
+class QuorumTracker:
+    """Remember the last quorum stated in the minutes. Without an opening quorum, none is stated."""
+
+    def __init__(self, session: Session, meeting: Meeting, opening: QuorumFact | None) -> None:
+        self._session, self._meeting = session, meeting
+        self._opening = self._last = opening
+
+    def record_vote_quorum(self, vote: Resolution, snapshot: QuorumSnapshot) -> tuple[QuorumFact | None, bool, bool]:
+        """Remember a vote's stored quorum and return (quorum, figures changed, rule changed)."""
+        quorum, last = self._build_fact(vote, snapshot), self._last
+        self._last = quorum
+        return quorum, _get_figures_key(quorum) != _get_figures_key(last), _get_rule_key(quorum) != _get_rule_key(last)
+
+    def load_quorum_at(self, vote: Resolution, instant: datetime) -> tuple[QuorumFact | None, bool]:
+        """Return (quorum, rule changed) at an instant when a resolution was not put to the vote."""
+        meeting = self._meeting
+        now = load_attendance_at(
+            self._session, meeting, vote.part, instant, meeting.held_on, vote.agenda_item_id
+        ).quorum
+        snapshot = copy_fields(QuorumSnapshot, now)
+        quorum = self._build_fact(vote, snapshot)
+        return quorum, _get_rule_key(quorum) != _get_rule_key(self._last)
+
+    def _build_fact(self, vote: Resolution, snapshot: QuorumSnapshot) -> QuorumFact | None:
+        if self._opening is None:
+            return None
+        quorum = replace(
+            self._opening,
+            base=snapshot.base,
+            threshold=snapshot.threshold,
+            counted=snapshot.counted,
+            counts_votes=snapshot.counts_votes,
+            is_reached=snapshot.threshold is None or snapshot.counted >= snapshot.threshold,
+        )
+        statutes = load_statutes_for_part(self._session, self._meeting, vote.part, vote.agenda_item_id)
+        return replace(
+            quorum,
+            fraction=statutes.quorum,
+            is_strict=statutes.quorum_is_strict,
+            counts_up_to_date=statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE,
+            is_plus_one=statutes.quorum_plus_one,
+            floor=statutes.quorum_floor,
+            cap=statutes.quorum_cap,
+            counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
+            article=statutes.articles.get("quorum", ""),
+        )
+
+
+def _get_figures_key(quorum: QuorumFact | None) -> tuple[object, ...]:
+    return (quorum.base, quorum.threshold, quorum.counted) if quorum is not None else ()
+
+
+def _get_rule_key(quorum: QuorumFact | None) -> tuple[object, ...]:
+    return (quorum.fraction, quorum.is_strict, quorum.article) if quorum is not None else ()
+
+
+_MODES = {AttendanceStatus.PRESENT: ParticipationMode.ROOM, AttendanceStatus.REMOTE: ParticipationMode.REMOTE}
+
+
+def load_speakers(session: Session, detail: LiveMeetingDetail, names: ParticipantNames) -> tuple[Speaker, ...]:
+    """Load each possible speaker of a meeting once, by surname; namesakes keep their first names."""
+    stayed: dict[int, list[SpeakerPresence]] = {}
+    for mode in ParticipationMode:
+        for party_id, times in compute_presence_spans(detail, mode).items():
+            stayed.setdefault(party_id, []).extend(
+                SpeakerPresence(mode=mode, start=span.start, end=span.end) for span in times
+            )
+    people: list[tuple[str, str, list[SpeakerPresence]]] = []
+    for row in meeting_queries.load_attendance_records(session, detail.meeting.id):
+        if row.presence in _MODES and row.party_id is None:
+            people.append((row.name, row.organisation or row.title, [SpeakerPresence(mode=_MODES[row.presence])]))
+        elif row.presence in _MODES and row.party_id is not None:
+            stayed.setdefault(row.party_id, [SpeakerPresence(mode=_MODES[row.presence])])
+    people += [(*names.get_attendee(elector.party_id), stayed.get(elector.party_id, [])) for elector in detail.electors]
+    people_by_key: dict[str, tuple[str, str, list[SpeakerPresence]]] = {}
+    for name, organisation, spans in people:
+        people_by_key.setdefault(name_key(name), (name, organisation, []))[2].extend(spans)
+    for officers in detail.officers:
+        for name in (officers.chaired_by, officers.secretary):
+            spans = people_by_key.setdefault(name_key(name), (name, "", []))[2]
+            spans += [] if spans else [SpeakerPresence(mode=ParticipationMode.ROOM)]
+    all_speakers = [
+        Speaker(name=name, short_name=names.format_with_title(name), organisation=organisation, stays=tuple(spans))
+        for name, organisation, spans in sorted(
+            people_by_key.values(), key=lambda person: build_surname_sort_key(person[0])
+        )
+        if name
+    ]
+    name_counts = Counter(speaker.short_name for speaker in all_speakers if speaker.stays)
+    return tuple(
+        replace(speaker, short_name=names.format_with_title(speaker.name, in_full=True))
+        if name_counts[speaker.short_name] > bool(speaker.stays)
+        else speaker
+        for speaker in all_speakers
+    )

@@ -1,0 +1,720 @@
+"""Write the passages of the minutes on resolutions, votes between several proposals, and elections."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_list
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.association.rules import MajorityBase
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    format_movement_sentences,
+    format_quorum_numbers,
+    format_quorum_rule_sentence,
+    format_quorum_update,
+)
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_lines
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    CandidateFact,
+    CollegeFact,
+    ElectionFact,
+    QuorumFact,
+    ResolutionFact,
+    RoundFact,
+)
+from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+    FormattedName,
+    format_resolution_ordinal,
+    is_all_women,
+    join_formatted_names,
+    spell_fraction_with_article,
+    spell_number,
+    spell_ordinal,
+)
+from secretariat.features.meetings.text import format_vote_count, join_clauses
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.meetings.voting.text import (
+    RoundSummary,
+    explain_majority_judgment,
+    format_majority_grade,
+    format_proposal_counts,
+    format_proposal_letters,
+    format_proposal_name,
+    format_round_majority,
+    format_seats_filled,
+    format_short_outcome,
+    format_tie_break,
+    format_unexpressed_votes,
+    format_version_share,
+    format_votes_by_version,
+)
+from secretariat.features.members.rules import Gender
+
+
+def build_election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
+    """Write an election as Markdown blocks: seats, candidates, votes per round, winners and their term."""
+    blocks = [f"{level} {fact.title}"]
+    seats = ngettext(
+        "{body}: one seat is to be filled.", "{body}: {count} seats are to be filled.", fact.seats, body=fact.body
+    )
+    ballot = _("The ballot is secret.") if fact.is_secret else _("The vote is open.")
+    blocks.append(f"{seats} {ballot}")
+    if fact.lists:
+        blocks += [
+            _("List “{name}”: {names}.", name=name, names=join_formatted_names(people)) for name, people in fact.lists
+        ]
+    elif fact.candidates:
+        blocks.append(format_candidates_sentence(fact))
+    else:
+        blocks.append(_("Nobody stands."))
+    for round_ in fact.rounds:
+        reported_round = (
+            replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
+        )  # Seats stay vacant.
+        blocks += build_election_round_blocks(reported_round, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
+    if fact.rounds:
+        blocks.append(format_election_winners(fact))
+    elif fact.candidates:
+        blocks.append(_("This election is not put to the vote."))
+    return blocks
+
+
+def format_candidates_sentence(fact: ElectionFact) -> str:
+    """Format the sentence of the minutes that lists an election's candidates."""
+    return _(
+        "{label}: {names}.",
+        label=_format_candidates_label(fact.candidates),
+        names=join_formatted_names(fact.candidates),
+    )
+
+
+def format_slate_elected(fact: ElectionFact, counts: str) -> str:
+    """Format the sentence stating that two or more candidates are elected together by ``counts``."""
+    values = {"count": spell_number(len(fact.elected)), "counts": counts}
+    if is_all_women(fact.elected):
+        sentence = pgettext("women", "The {count} candidates are **elected** together by {counts}.", **values)
+    else:
+        sentence = pgettext("men", "The {count} candidates are **elected** together by {counts}.", **values)
+    return " ".join((sentence, *_describe_term_and_vacancies(fact)))
+
+
+def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = True) -> list[str]:
+    """Write an election round as Markdown blocks: ballots, majority, votes, seats and ties."""
+    blocks = []
+    moved = format_movement_sentences(fact.movements)
+    if moved:
+        blocks.append(" ".join(moved))
+    title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
+    expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
+    # A show of hands has no ballots.
+    count_line = (
+        _("**{title}**: {counts}.", title=title, counts=expressed)
+        if not is_secret
+        else _(
+            "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
+            title=title,
+            ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
+            blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
+            null=ngettext("{count} null", "{count} null", fact.null_count),
+            expressed=expressed,
+        )
+    )
+    summary = RoundSummary(
+        is_absolute=fact.is_absolute,
+        needed=fact.needed or 0,
+        filled=fact.filled,
+        seats=fact.seats or 0,
+        needs_next=fact.needs_next,
+        preferred=tuple(candidate.text for candidate in fact.tie_broken),
+        tie_break=fact.tie_break,
+        is_approved=fact.is_approved,
+    )
+    blocks.append(f"{count_line} {format_round_majority(summary)}" if fact.needed is not None else count_line)
+    blocks.append(" ".join(fact.online))
+    blocks.append(_format_votes_table(fact))
+    decided = (format_seats_filled(summary) if fact.seats is not None else "", format_tie_break(summary))
+    blocks.append(" ".join(sentence for sentence in decided if sentence))
+    blocks.append(" ".join(_describe_withdrawals(fact)))
+    return [block for block in blocks if block]
+
+
+def _format_votes_table(fact: RoundFact) -> str:
+    """Format the candidates' votes as a Markdown table, or state that there were none."""
+    if not fact.ballot_count:
+        return _("Nobody took part in the vote.")
+    if not fact.candidates:
+        return _("No candidate received a vote.")
+    counts = (_("Yes"), _("No")) if fact.is_approved else (_("Votes"),)
+    titles = (_("Candidate"), *counts, _("Result"))
+    rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}:---:|"]
+    rows += [
+        f"| {candidate.who.text} | {candidate.votes} | "
+        f"{f'{candidate.against} | ' if fact.is_approved else ''}{_format_result(candidate)} |"
+        for candidate in sorted(fact.candidates, key=lambda candidate: (not candidate.is_elected, -candidate.votes))
+    ]
+    return "\n".join(rows)
+
+
+def _format_candidates_label(people: Sequence[FormattedName]) -> str:
+    if is_all_women(people):
+        return pgettext("woman", "Candidate") if len(people) == 1 else pgettext("women", "Candidates")
+    return pgettext("man", "Candidate") if len(people) == 1 else pgettext("men", "Candidates")
+
+
+def _format_result(candidate: CandidateFact) -> str:
+    if candidate.is_elected:
+        return inflect_elected((candidate.who,))
+    return pgettext("woman", "not elected") if is_all_women((candidate.who,)) else pgettext("man", "not elected")
+
+
+def inflect_elected(people: Sequence[FormattedName]) -> str:
+    """Return the word « élu » inflected for the gender and number of the people."""
+    if is_all_women(people):
+        return pgettext("woman", "elected") if len(people) == 1 else pgettext("women", "elected")
+    return pgettext("man", "elected") if len(people) == 1 else pgettext("men", "elected")
+
+
+def _describe_withdrawals(fact: RoundFact) -> list[str]:
+    """Describe the seats declined and the candidacies withdrawn after a round."""
+    sentences = [
+        _("{name}, {elected}, declines the seat.", name=candidate.text, elected=inflect_elected((candidate,)))
+        for candidate in fact.declined
+    ]
+    if fact.withdrawn:
+        names = join_formatted_names(fact.withdrawn)
+        sentences.append(ngettext("{names} withdraws.", "{names} withdraw.", len(fact.withdrawn), names=names))
+    return sentences
+
+
+def format_election_winners(fact: ElectionFact) -> str:
+    """Format an election's winners with any yes/no counts, the end of their term and the vacant seats."""
+    count, elected = len(fact.elected), inflect_elected(fact.elected)
+    approved = [
+        _(
+            "{name} ({yes} yes, {no} no)",
+            name=candidate.person or candidate.who.text,
+            yes=candidate.votes,
+            no=candidate.against,
+        )
+        for round_ in fact.rounds
+        for candidate in sorted(round_.candidates, key=lambda candidate: -candidate.votes)
+        if round_.is_approved and candidate.is_elected and candidate.who in fact.elected
+    ]
+    sentences = []
+    if approved:
+        sentences.append(
+            ngettext(
+                "Is **{elected}**: {names}.",
+                "Are **{elected}**: {names}.",
+                count,
+                elected=elected,
+                names=format_list(approved),
+            )
+        )
+    elif fact.elected:
+        sentences.append(
+            ngettext(
+                "{names} is **{elected}**.",
+                "{names} are **{elected}**.",
+                count,
+                names=join_formatted_names(fact.elected),
+                elected=elected,
+            )
+        )
+    elif not any(round_.declined for round_ in fact.rounds):
+        sentences.append(_("Nobody is elected."))
+    return " ".join((*sentences, *_describe_term_and_vacancies(fact)))
+
+
+def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
+    count, texts = len(fact.elected), []
+    if count and fact.mandate_ends_on is not None:
+        until = format_date(fact.mandate_ends_on)
+        texts.append(ngettext("The mandate ends on {date}.", "The mandates end on {date}.", count, date=until))
+    if fact.seats > count:
+        texts.append(ngettext("One seat remains vacant.", "{count} seats remain vacant.", fact.seats - count))
+    return texts
+
+
+def build_proposal_blocks(question: VoteQuestion) -> list[str]:
+    """Write each proposal's letter and full text as a Markdown block."""
+    return [
+        _(
+            "**{proposal}**: {text}",
+            proposal=format_proposal_name(question.way, letter),
+            text=question.get_proposal_text(letter),
+        )
+        for letter in question.letters
+    ]
+
+
+def format_stage_title(stage: VoteStage) -> str:
+    """Format the title of a voting round, e.g. « Deuxième tour » or « Vote final sur la version B »."""
+    if stage.is_final:
+        return _("Final vote on version {letter}", letter=stage.letters)
+    return _("{rank} round", rank=capitalise_first(spell_ordinal(stage.number)))
+
+
+def format_majority_judgment_rule(question: VoteQuestion) -> str:
+    """Explain how majority judgment decides and how a missing grade is counted."""
+    missing = (
+        _("a ballot on which a mention is missing is null")
+        if question.missing_is_null
+        else _("a missing mention counts as “{mention}”", mention=question.mentions[-1])
+    )
+    return join_clauses((_("each proposal is given a mention, and the best majority mention wins"), missing)) + "."
+
+
+def format_grades_table(stage: VoteStage, tally: VoteTally, figures: VoteFigures | None = None) -> str:
+    """Format a Markdown table of each proposal's votes by grade, with its median grade if ``figures``."""
+    ranking = figures.ranking if figures is not None else None
+    titles = [_("Proposal"), *stage.question.mentions, *([_("Majority mention")] if ranking else [])]
+    rows = [titles, ["---", *["---:"] * len(stage.question.mentions), *([":---:"] if ranking else [])]]
+    for letter in ranking.order if ranking else stage.letters:
+        mention = [format_majority_grade(stage, ranking, letter)] if ranking else []
+        rows.append([letter, *map(str, stage.get_profile(tally, letter)), *mention])
+    return "\n".join(f"| {' | '.join(cells)} |" for cells in rows)
+
+
+def build_proposal_count_blocks(stage: VoteStage, figures: VoteFigures) -> list[str]:
+    """Write a round's counts by college and, for majority judgment, the grades table and reasoning."""
+    blocks = []
+    for result in figures.by_college:
+        college = capitalise_first(_("college {name}, weight {weight}", name=result.college, weight=result.weight))
+        summary = _("{college}: {counts}", college=college, counts=format_proposal_counts(stage, result.tally))
+        is_judged = stage.voting_method is VotingMethod.MENTIONS and result.tally.expressed
+        blocks += [f"{summary}.", format_grades_table(stage, result.tally)] if is_judged else [f"- {summary}"]
+    if stage.voting_method is VotingMethod.MENTIONS and figures.tally.expressed:
+        counted = _("**{title}**: {counts}.", title=_("Count"), counts=format_proposal_counts(stage, figures.tally))
+        blocks += [
+            counted,
+            format_grades_table(stage, figures.tally, figures),
+            " ".join(explain_majority_judgment(stage, figures)),
+        ]
+    return blocks
+
+
+def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase: str) -> str:
+    """Format the result of a round between proposals: the winner, a further round or a rejection."""
+    ranking, tally = figures.ranking, figures.tally
+    assert ranking is not None
+    sentences = []
+    if ranking.retained and ranking.level:
+        by = _("the lot")
+        if figures.verdict is Verdict.CASTING_FOR:
+            by = _("the casting vote {of_chair}", of_chair=chair_phrase)
+        sentences.append(
+            _("{letters} being equal, {by} decides.", letters=format_proposal_letters(ranking.level), by=by)
+        )
+    if stage.voting_method is VotingMethod.MENTIONS:
+        if not ranking.retained:
+            return _("Nobody having judged the proposals, none is retained: this resolution is **rejected**.")
+        mention = format_majority_grade(stage, ranking, ranking.retained)
+        sentences.append(
+            _(
+                "Proposal {letter} obtains the mention “{mention}”. It is **retained**.",
+                letter=ranking.retained,
+                mention=mention,
+            )
+        )
+        return " ".join(sentences)
+    if figures.by_college and tally.expressed:
+        shares = [
+            _("{count} for {letter}", count=format_version_share(ranking, letter), letter=letter)
+            for letter in ranking.order
+        ]
+        sentences.append(_("Weighed by college, the votes cast make {shares}.", shares=format_list(shares)))
+    if ranking.retained:
+        retained = _(
+            "Version {letter} is **retained** by {votes}, against {others}",
+            letter=ranking.retained,
+            votes=format_vote_count(tally.get_votes(ranking.retained)),
+            others=format_votes_by_version(tally, ranking.order[1:]),
+        )
+        return " ".join((*sentences, join_clauses((retained, format_unexpressed_votes(tally))) + "."))
+    counts = format_proposal_counts(stage, tally)
+    if figures.needed and tally.expressed:
+        sentences.append(
+            ngettext(
+                "No version obtains the one vote required ({counts}).",
+                "No version obtains the {count} votes required ({counts}).",
+                figures.needed,
+                counts=counts,
+            )
+        )
+    else:
+        sentences.append(_("No version obtains the majority required ({counts}).", counts=counts))
+    if ranking.staying:
+        staying = format_proposal_letters(letter for letter in ranking.order if letter in ranking.staying)
+        return " ".join((*sentences, _("Another round is held between {letters}.", letters=staying)))
+    return " ".join((*sentences, _("None is retained: this resolution is **rejected**.")))
+
+
+_METHODS: Mapping[VoteProcedure, str] = {
+    VoteProcedure.SHOW_OF_HANDS: N_("Vote by show of hands"),
+    VoteProcedure.ROLL_CALL: N_("Vote by roll call"),
+    VoteProcedure.PAPER: N_("Vote on papers"),
+    VoteProcedure.SECRET: N_("Vote by secret ballot"),
+    VoteProcedure.ELECTRONIC: N_("Vote by electronic means"),
+}
+_BASES: Mapping[MajorityBase, str] = {
+    MajorityBase.EXPRESSED: N_("of the votes cast"),
+    MajorityBase.BALLOTS: N_("of the votes cast, blank and null ones included"),
+    MajorityBase.VOTERS: N_("of those who take part in the vote"),
+    MajorityBase.PRESENT_AND_REPRESENTED: N_("of those present or represented"),
+    MajorityBase.PRESENT: N_("of those present"),
+    MajorityBase.ROLL: N_("of all who are on the roll"),
+    MajorityBase.CONSENT: N_("of those who take part in the vote, with less than this share against"),
+}
+
+
+def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = None, level: str = "###") -> list[str]:
+    """Write a resolution as Markdown blocks: heading, full text, rule, movements, voters and result."""
+    name = capitalise_first(format_resolution_ordinal(fact.number))
+    title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
+    blocks = [f"{level} {title}"]
+    blocks += build_resolution_text_blocks(fact)
+    blocks += build_proposal_blocks(fact.stage.question)
+    if fact.election is not None and fact.election.candidates:
+        blocks.append(format_candidates_sentence(fact.election))
+    if fact.is_late:
+        added = _("This resolution was added to the agenda after the convocations had been sent.")
+        blocks.append(_append_explanation(fact.late_reason, added))
+    elif fact.late_reason:
+        blocks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
+    moved = format_movement_sentences(fact.movements)
+    if moved:
+        blocks.append(" ".join(moved))
+    if fact.has_new_quorum and fact.quorum is not None:
+        blocks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
+    earlier = _build_earlier_round_blocks(fact, chair)
+    if earlier:
+        blocks += [format_voting_rule_sentence(fact), *earlier]
+    if fact.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
+        opening = f"**{format_stage_title(fact.stage)}**." if earlier else format_voting_rule_sentence(fact)
+        blocks.append(" ".join((opening, *_describe_voters(fact))))
+        blocks += _describe_non_voters(fact)
+        if fact.stage.tally_keys:
+            blocks += build_proposal_count_blocks(*fact.rounds[-1])
+        else:
+            blocks += [f"- {_format_college_result(college)}" for college in fact.colleges]
+    blocks.append(format_resolution_result(fact, chair))
+    return blocks
+
+
+def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:
+    """Write a resolution's full text; if it was amended, the original and then the voted version."""
+    if not fact.presented_text:
+        return escape_markdown_lines(fact.text)
+    changed = (
+        _("**Text changed in the sitting**, as proposed by {name}:", name=fact.amended_by)
+        if fact.amended_by
+        else _("**Text changed in the sitting**:")
+    )
+    return [
+        _("**Text presented**:"),
+        *escape_markdown_lines(fact.presented_text),
+        changed,
+        *escape_markdown_lines(fact.text),
+    ]
+
+
+def _build_earlier_round_blocks(fact: ResolutionFact, chair: FormattedName | None) -> list[str]:
+    """Write the rounds between versions that preceded the last vote."""
+    blocks = []
+    for stage, figures in fact.rounds[: fact.stage.number - 1]:
+        votes = ngettext("One vote can be cast.", "{count} votes can be cast.", figures.votes_present)
+        blocks += [
+            f"**{format_stage_title(stage)}**. {votes}",
+            *build_proposal_count_blocks(stage, figures),
+        ]
+        blocks.append(
+            _append_explanation(
+                figures.explanation,
+                format_proposal_result(stage, figures, format_chair_possessive(chair)),
+            )
+        )
+    return blocks
+
+
+def format_voting_rule_sentence(fact: ResolutionFact) -> str:
+    """Format the sentence giving a resolution's voting procedure and required majority."""
+    rule = format_required_majority(fact)
+    article = f"{NO_BREAK}({fact.article})" if fact.article else ""
+    is_remote_vote = fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS
+    method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method])
+    if fact.stage.voting_method is VotingMethod.MENTIONS:
+        return join_clauses((method, format_majority_judgment_rule(fact.stage.question)))
+    return join_clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
+
+
+def format_required_majority(fact: ResolutionFact) -> str:
+    """Format the majority that a resolution needs, e.g. « deux tiers au moins des votants »."""
+    if fact.fraction is None and not fact.rounds:
+        return _("more votes for than against")
+    if fact.fraction is None:
+        return _("more votes than all other versions together")
+    base = _(_BASES[fact.base])
+    if fact.colleges:
+        base = _("of the votes weighed by college")
+    if fact.fraction == 1:
+        return _("unanimity {base}", base=base)
+    if fact.is_strict:
+        return _("more than {fraction} {base}", fraction=spell_fraction_with_article(fact.fraction), base=base)
+    return _("at least {fraction} {base}", fraction=format_fraction(fact.fraction), base=base)
+
+
+def _describe_voters(fact: ResolutionFact) -> list[str]:
+    if not fact.vote_count:
+        return []
+    people = ngettext("one member present", "{count} members present", fact.present_count) if fact.present_count else ""
+    if fact.advance_count:
+        votes = ngettext("One vote can be cast", "{count} votes can be cast", fact.vote_count)
+        live_votes = fact.vote_count - fact.advance_count
+        parts = (
+            [ngettext("one held by {people}", "{count} held by {people}", live_votes, people=people)]
+            if live_votes
+            else []
+        )
+        if online := fact.advance_count - fact.postal_count:
+            parts.append(ngettext("one cast online", "{count} cast online", online))
+        if fact.postal_count:
+            parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
+        early = ngettext(
+            "One vote was cast before the sitting, on the text presented.",
+            "{count} votes were cast before the sitting, on the text presented.",
+            fact.unamended_count,
+        )
+        return [_("{votes}: {parts}.", votes=votes, parts=format_list(parts)), *[early] * bool(fact.unamended_count)]
+    if not people:
+        return [ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)]
+    return [
+        ngettext(
+            "One vote can be cast, held by {people}.",
+            "{count} votes can be cast, held by {people}.",
+            fact.vote_count,
+            people=people,
+        )
+    ]
+
+
+def _describe_non_voters(fact: ResolutionFact) -> list[str]:
+    """Name the recused voters and those that did not vote."""
+    sentences = []
+    for voter, reason in fact.recused:
+        if reason:
+            sentences.append(
+                _(
+                    "{name} steps aside ({reason}) and takes part neither in the debate nor in the vote.",
+                    name=voter.text,
+                    reason=reason,
+                )
+            )
+        else:
+            sentences.append(
+                _("{name} steps aside and takes part neither in the debate nor in the vote.", name=voter.text)
+            )
+    if fact.not_voting:
+        sentences.append(
+            ngettext(
+                "{names} took no part in the vote.",
+                "{names} took no part in the vote.",
+                len(fact.not_voting),
+                names=join_formatted_names(fact.not_voting),
+            )
+        )
+    return [" ".join(sentences)] if sentences else []
+
+
+def _format_college_result(fact: CollegeFact) -> str:
+    label = _("college {name}, weight {weight}", name=fact.college, weight=fact.weight) if fact.weight else fact.college
+    counts = format_vote_counts(fact.tally, is_in_brackets=True) if fact.tally.total else pgettext("college", "no vote")
+    if fact.is_lost and fact.tally.total:
+        counts = join_clauses((counts, _("no vote being cast, its weight is lost")))
+    elif fact.is_lost:
+        counts = join_clauses((counts, _("its weight is lost")))
+    return _("{college}: {counts}", college=capitalise_first(label), counts=counts)
+
+
+def format_vote_counts(tally: VoteTally, *, is_in_brackets: bool = False) -> str:
+    """Format a tally, e.g. « 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls) ».
+
+    Zero counts are omitted, except votes in favour. With ``is_in_brackets``, blank and null votes follow a semicolon.
+    """
+    parts = [ngettext("one vote for", "{count} votes for", tally.for_count) if tally.for_count else _("no vote for")]
+    if tally.against_count:
+        parts.append(ngettext("one against", "{count} against", tally.against_count))
+    if tally.abstention_count:
+        parts.append(format_abstentions(tally.abstention_count))
+    blank_and_null = []
+    if tally.blank_count:
+        blank_and_null.append(ngettext("one blank", "{count} blank", tally.blank_count))
+    if tally.null_count:
+        blank_and_null.append(ngettext("one null", "{count} null", tally.null_count))
+    text = format_list(parts)
+    if is_in_brackets:
+        return join_clauses((text, ", ".join(blank_and_null)))
+    return f"{text} ({', '.join(blank_and_null)})" if blank_and_null else text
+
+
+def format_abstentions(count: int) -> str:
+    """Format a number of abstentions, e.g. « une abstention » or « 12 abstentions »."""
+    return ngettext("one abstention", "{count} abstentions", count)
+
+
+def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None = None) -> str:
+    """Format the minutes' sentence stating that a resolution was adopted, rejected, withdrawn or skipped."""
+    formatter = {
+        ResolutionState.ADOPTED: _format_adopted,
+        ResolutionState.REJECTED: _format_rejected,
+    }.get(fact.state)
+    if formatter is not None and fact.stage.tally_keys:
+        return _append_explanation(
+            fact.explanation,
+            format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
+        )
+    if fact.election is not None and fact.state is ResolutionState.ADOPTED:
+        if fact.tally is None or fact.colleges or fact.verdict is not Verdict.REACHED or len(fact.election.elected) < 2:
+            return _append_explanation(
+                fact.explanation, f"{_format_adopted(fact, chair)} {format_election_winners(fact.election)}"
+            )
+        return _append_explanation(
+            fact.explanation, format_slate_elected(fact.election, format_vote_counts(fact.tally))
+        )
+    if formatter is not None:
+        return _append_explanation(fact.explanation, formatter(fact, chair))
+    if fact.state is ResolutionState.WITHDRAWN:
+        return _append_explanation(fact.explanation, _("This resolution is withdrawn; it is not put to the vote."))
+    if fact.quorum is not None and not fact.quorum.is_reached:
+        return _append_explanation(
+            fact.explanation, _format_no_quorum(fact.quorum, has_new_rule=fact.has_new_quorum_rule)
+        )
+    return _append_explanation(fact.explanation, _("This resolution is not put to the vote."))
+
+
+def _format_no_quorum(quorum: QuorumFact, *, has_new_rule: bool) -> str:
+    """State that a resolution was not voted for lack of a quorum, with the rule if it changed."""
+    figures = format_quorum_numbers(quorum)
+    if not has_new_rule:
+        return _(
+            "The quorum being no longer reached ({figures}), this resolution is not put to the vote.", figures=figures
+        )
+    failed = _("The quorum not being reached ({figures}), this resolution is not put to the vote.", figures=figures)
+    return " ".join(part for part in (format_quorum_rule_sentence(quorum), failed) if part)
+
+
+def _append_explanation(explanation: str, sentence: str) -> str:
+    text = capitalise_first(explanation.strip())
+    if not text:
+        return sentence
+    return f"{sentence} {text}" if text.endswith((".", "!", "?", "…")) else f"{sentence} {text}."
+
+
+def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
+    tally = fact.tally
+    if tally is None:
+        return _("This resolution, put to the vote, is **adopted**.")
+    if fact.verdict is Verdict.CASTING_FOR:
+        return _(
+            "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
+            " **adopted**.",
+            counts=format_vote_counts(tally, is_in_brackets=True),
+            of_chair=format_chair_possessive(chair),
+        )
+    if fact.colleges and not tally.is_unanimous:
+        return _(
+            "This resolution, put to the vote, is **adopted**: weighed by college, the votes for make {score}"
+            " ({counts}).",
+            score=fact.score,
+            counts=format_vote_counts(tally, is_in_brackets=True),
+        )
+    if tally.is_unanimous and tally.total < fact.vote_count:
+        return _(
+            "This resolution, put to the vote, is **adopted** by all who voted ({votes}).",
+            votes=format_vote_count(tally.for_count),
+        )
+    if tally.is_unanimous:
+        return _(
+            "This resolution, put to the vote, is **adopted** unanimously ({votes}).",
+            votes=format_vote_count(tally.for_count),
+        )
+    if tally.for_count and not tally.against_count:
+        return _(
+            "This resolution, put to the vote, is **adopted** by all the votes cast ({votes}), less {others}.",
+            votes=format_vote_count(tally.for_count),
+            others=_format_unexpressed(tally),
+        )
+    return _("This resolution, put to the vote, is **adopted** by {counts}.", counts=format_vote_counts(tally))
+
+
+def _format_unexpressed(tally: VoteTally) -> str:
+    parts = []
+    if tally.abstention_count:
+        parts.append(format_abstentions(tally.abstention_count))
+    if tally.blank_count:
+        parts.append(ngettext("one blank vote", "{count} blank votes", tally.blank_count))
+    if tally.null_count:
+        parts.append(ngettext("one null vote", "{count} null votes", tally.null_count))
+    return format_list(parts)
+
+
+def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
+    tally = fact.tally
+    if tally is None:
+        return _("This resolution, put to the vote, is **rejected**.")
+    counts = format_vote_counts(tally, is_in_brackets=True)
+    if fact.verdict is Verdict.CASTING_AGAINST:
+        return _(
+            "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
+            " **rejected**.",
+            counts=counts,
+            of_chair=format_chair_possessive(chair),
+        )
+    if fact.colleges and fact.verdict is not Verdict.NOBODY:
+        return _(
+            "This resolution, put to the vote, is **rejected**: weighed by college, the votes for make {score}"
+            " ({counts}).",
+            score=fact.score,
+            counts=counts,
+        )
+    if fact.verdict is Verdict.TIE:
+        return _("The votes being equally divided ({counts}), this resolution is **rejected**.", counts=counts)
+    if fact.verdict is Verdict.NOBODY:
+        return _("Nobody having voted for or against ({counts}), this resolution is **rejected**.", counts=counts)
+    text = _("This resolution, put to the vote, is **rejected**: {counts}.", counts=format_vote_counts(tally))
+    if fact.needed and tally.against_count < tally.for_count < fact.needed:
+        needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
+        return " ".join((text, _("The majority required is not reached: {needed}.", needed=needed)))
+    return text
+
+
+def format_chair_possessive(chair: FormattedName | None) -> str:
+    """Return the phrase « of the chair » in the chair's gender, e.g. « de la présidente de séance »."""
+    if chair is not None and chair.gender is Gender.WOMAN:
+        return _("of the chairwoman of the sitting")
+    return _("of the chairman of the sitting")
+
+
+def format_short_result(fact: ResolutionFact) -> str:
+    """Format a resolution's result for a table, e.g. « adoptée à l’unanimité » or « retirée »."""
+    if fact.state is ResolutionState.WITHDRAWN:
+        return pgettext("resolution", "withdrawn")
+    if fact.state not in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
+        return pgettext("resolution", "not put to the vote")
+    if fact.stage.tally_keys:
+        return format_short_outcome(*fact.rounds[-1])
+    is_adopted = fact.state is ResolutionState.ADOPTED
+    if fact.tally is None:
+        return pgettext("resolution", "adopted") if is_adopted else pgettext("resolution", "rejected")
+    if is_adopted and fact.tally.is_unanimous:
+        return pgettext("resolution", "adopted unanimously")
+    return (
+        pgettext("resolution", "adopted ({counts})", counts=format_vote_counts(fact.tally, is_in_brackets=True))
+        if is_adopted
+        else pgettext("resolution", "rejected ({counts})", counts=format_vote_counts(fact.tally, is_in_brackets=True))
+    )

@@ -1,0 +1,293 @@
+"""Correct resolutions, vote counts and mandates from the minutes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.committees.models import Mandate
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.minutes.commands import (
+    CorrectEarlierRound,
+    CorrectRollCall,
+    CorrectVote,
+    WriteResolution,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.minutes.service import vote_recalculation
+from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
+    build_outside_meeting_error,
+)
+from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
+    MinutesTextActions,
+    lock_unsigned_meeting,
+)
+from secretariat.features.meetings.minutes.service.vote_recalculation import (
+    ROUNDS_DIFFER_MESSAGE,
+    WINNERS_DIFFER_MESSAGE,
+    ResultWouldChangeError,
+    check_counts_fit_ballot,
+    compute_vote_figures_at,
+    save_corrected_result,
+)
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules import AssemblyPart, MeetingState
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.commands import RecordRound
+from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import (
+    Contender,
+    RoundCount,
+    RoundFigures,
+    check_round_count,
+    compute_round_outcome,
+)
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
+from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityBaseTotals,
+    VoteTally,
+    serialize_fraction,
+)
+from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.meetings.voting.service.base_and_state_checks import (
+    InvalidVoteTimeError,
+    NoQuorumError,
+    VoteStateError,
+    build_not_a_voter_error,
+)
+from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
+from secretariat.features.meetings.voting.service.resolution_setup import add_resolution
+from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
+
+_VOTE_NOT_OVER_MESSAGE = N_("This vote is not over: count it in the sitting.")
+
+
+class RecountActions(MinutesTextActions):
+    """Correct proclaimed counts. Methods raise ``UserError`` for signed minutes or an unfinished vote."""
+
+    def correct_round(self, command: RecordRound) -> None:
+        """Correct the counts of a closed election round.
+
+        Raises ``InconsistentCountsError``, or ``ResultWouldChangeError`` if the winners would differ, since mandates
+        were already granted.
+        """
+        with self._store.write("") as unit:
+            round_ = unit.get(ElectionRound, command.round_id)
+            election = unit.get(Election, round_.election_id)
+            meeting = lock_unsigned_meeting(unit, election.meeting_id)
+            unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
+            if round_.figures is None:
+                raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
+            stored, count = RoundFigures.from_json(round_.figures), copy_fields(RoundCount, command)
+            ids = {*stored.elected, *stored.staying}
+            check_only_candidates_counted(count, ids)
+            moment = queries.load_attendance_at(
+                unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on
+            )
+            votes = queries.load_electorate(unit.session, meeting, moment, round_id=round_.id).votes
+            check_round_count(count, election.kind, stored.seats, votes_present=votes)
+            candidates = (
+                candidate
+                for candidate in election_queries.load_candidates(unit.session, election.id)
+                if candidate.id in ids
+            )
+            undrawn = {"drawn_rank": None} if stored.level else {}  # Any lot was drawn in a later round.
+            outcome = compute_round_outcome(
+                (copy_fields(Contender, candidate, **undrawn) for candidate in candidates),
+                count,
+                kind=election.kind,
+                seats=stored.seats,
+                number=round_.number,
+                rounds=election.rounds,
+                is_first_absolute=stored.is_absolute,
+                tie_break=election.tie_break,
+            )
+            tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
+            if tied_ids != stored.level or set(outcome.elected) != set(stored.elected):
+                raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
+            save_round_count(unit, round_, count)
+            round_.figures = replace(
+                stored,
+                expressed=count.expressed,
+                needed=outcome.needed,
+                elected=outcome.elected,
+                by_tie_break=outcome.by_tie_break,
+            ).to_json()
+            self._touch_minutes(unit, meeting)
+
+    def correct_earlier_round(self, command: CorrectEarlierRound) -> None:
+        """Correct the counts of an earlier round between versions.
+
+        Raises ``ResultWouldChangeError`` if other versions would have gone on to the next round.
+        """
+        with self._store.write("") as unit:
+            resolution = unit.get(Resolution, command.resolution_id)
+            meeting, index = lock_unsigned_meeting(unit, resolution.meeting_id), command.number - 1
+            unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
+            if not 0 <= index < len(earlier := list(resolution.earlier or ())):
+                raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
+            stored, stage = queries.get_earlier_rounds(resolution)[index], queries.get_stages(resolution)[index]
+            tally = sum((count.tally for count in command.counts), VoteTally())
+            vote_recalculation.check_counts_fit_ballot(stage, command.counts)
+            vote_recalculation.check_tally_within_votes(resolution, tally, stored.votes_present)
+            moment = queries.load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
+            voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
+            proxy_votes = stored.ways[VoteChannel.PROXY].votes if VoteChannel.PROXY in stored.ways else 0
+            bases = MajorityBaseTotals(
+                present=stored.votes_present - proxy_votes, represented=proxy_votes, roll=voters.roll_votes
+            )
+            counting_rules = replace(
+                queries.load_counting_rules(unit.session, meeting, stored.rule, voters), bases=bases
+            )
+            assert stored.ranking is not None
+            decision = decide_stage(stage, command.counts, counting_rules, settled=stored.ranking.retained)
+            if decision.ranking is None or decision.ranking.staying != stored.ranking.staying:
+                raise ResultWouldChangeError(ROUNDS_DIFFER_MESSAGE)
+            figures = replace(
+                stored,
+                tally=tally,
+                by_way=queries.sum_by_channel(command.counts),
+                by_college=decision.by_college,
+                base_count=decision.base_count,
+                needed=decision.needed,
+                score=serialize_fraction(decision.score),
+                verdict=decision.verdict,
+                is_tie=decision.is_tie,
+                is_unanimous=decision.is_unanimous,
+                ranking=decision.ranking,
+            )
+            earlier[index] = {**earlier[index], "figures": figures.to_json()}
+            resolution.earlier = earlier
+            self._touch_minutes(unit, meeting)
+
+    def correct_roll_call(self, command: CorrectRollCall) -> None:
+        """Correct a voter's roll-call choice and decide the vote again. Raises ``NotAVoterError``."""
+        with self._store.write("") as unit:
+            resolution = unit.get(Resolution, command.resolution_id)
+            meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
+            if resolution.figures is None:
+                raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
+            stored = VoteFigures.from_json(resolution.figures)
+            vote = queries.load_named_votes(unit.session, resolution.id).get(command.party_id)
+            if vote is None or vote.counted_as in ADVANCE_CHANNELS:
+                raise build_not_a_voter_error(unit, command.party_id)
+            vote.choice = command.choice
+            moment = queries.load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
+            recount_named_votes(
+                unit, resolution.id, queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
+            )
+            casting = queries.find_chair_choice(unit.session, meeting.id, resolution.id, stored.at) or stored.casting
+            recomputed = vote_recalculation.compute_vote_figures_at(unit, meeting, resolution, stored.at, casting)
+            figures = replace(recomputed, opened_at=stored.opened_at, explanation=stored.explanation)
+            vote_recalculation.save_corrected_result(unit, resolution, figures)
+            self._touch_minutes(unit, meeting)
+
+
+_UNDECIDED = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
+
+
+class VoteCorrectionActions(MinutesTextActions):
+    """Correct votes from the minutes. Methods raise ``UserError`` once the minutes are signed."""
+
+    def write_resolution(self, command: WriteResolution) -> None:
+        """Complete or correct a resolution's text, voted or not, without changing its figures."""
+        with self._store.write("") as unit:
+            resolution = unit.get(Resolution, command.resolution_id)
+            meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
+            unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
+            check_value_unchanged(command.over, (resolution.text, resolution.presented_text, resolution.amended_by))
+            resolution.text, resolution.presented_text = command.text.strip(), command.presented_text.strip()
+            resolution.amended_by = collapse_spaces(command.amended_by) if resolution.presented_text else ""
+            self._touch_minutes(unit, meeting)
+
+    def correct_vote(self, command: CorrectVote) -> int:
+        """Add a forgotten vote, or correct a vote's counts or time, and return the resolution's id.
+
+        The vote is decided by its rule with the voters of that time. Raises ``VoteStateError`` for a roll call, or for
+        proposals or a slate never voted on; ``ResultWouldChangeError`` if a slate's result would change or another
+        round would be due; another ``UserError`` for a wrong time, no quorum, too many votes or an unsettled tie.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, command.meeting_id)
+            _check_vote_time(unit, meeting, command)
+            if command.resolution_id is None:
+                resolution = add_resolution(unit, meeting, command.agenda_item_id, collapse_spaces(command.title))
+            else:
+                resolution = unit.get(Resolution, command.resolution_id)
+            stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
+            stage, named = (
+                queries.get_current_stage(resolution),
+                queries.load_named_votes(unit.session, resolution.id).values(),
+            )
+            is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
+            if is_roll_call or (stored is None and (stage.tally_keys or resolution.election_id)):
+                raise VoteStateError(N_("This vote is not one of plain counts: write its correction below it."))
+            check_counts_fit_ballot(stage, command.counts)
+            resolution.text = command.text.strip() or resolution.text
+            replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
+            figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
+            if not figures.tally.total:
+                raise VoteStateError(N_("No vote is counted: type how many voted for and against."))
+            quorum = figures.quorum
+            if stored is None and quorum.threshold is not None and quorum.counted < quorum.threshold:
+                raise NoQuorumError(
+                    N_(
+                        "The quorum did not hold at that hour ({counted} of {threshold}): check the hour, or"
+                        " who was there."
+                    ),
+                    counted=quorum.counted,
+                    threshold=quorum.threshold,
+                )
+            save_corrected_result(unit, resolution, figures)
+            resolution.opened_at = min(resolution.opened_at or command.at, command.at)
+            self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.VOTE, resolution.id), command.spot)
+            return resolution.id
+
+    def confirm_not_put(self, resolution_id: int) -> None:
+        """Confirm that a resolution left pending was not put to the vote."""
+        with self._store.write("") as unit:
+            resolution = unit.get(Resolution, resolution_id)
+            meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
+            unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
+            if resolution.state is not ResolutionState.PENDING:
+                raise VoteStateError(
+                    N_("What became of resolution {number} is recorded already."), number=resolution.number
+                )
+            resolution.state = ResolutionState.NOT_PUT
+            self._touch_minutes(unit, meeting)
+
+    def set_mandate_end(self, election_id: int, ends_on: date) -> None:
+        """Set the date on which the mandates of an election's winners end."""
+        with self._store.write("") as unit:
+            election = unit.get(Election, election_id)
+            meeting = lock_unsigned_meeting(unit, election.meeting_id)
+            unit.label(N_("End of the mandates of “{title}” recorded"), title=election.title)
+            if ends_on <= meeting.held_on:
+                raise ValidationError(
+                    {"ends_on": UserError(N_("Mandates end after the meeting that gives them: give a later day."))}
+                )
+            election.mandate_ends_on = ends_on
+            for candidate in election_queries.load_candidates(unit.session, election_id):
+                if candidate.mandate_id is not None:
+                    unit.get(Mandate, candidate.mandate_id).planned_end_on = ends_on
+            self._touch_minutes(unit, meeting)
+
+
+def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote) -> None:
+    if meeting.state in _UNDECIDED:
+        raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
+    live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+    if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
+        if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:
+            raise build_outside_meeting_error(meeting, live_meeting.opened_at, live_meeting.closed_at)
+    elif command.at > unit.now:
+        raise InvalidVoteTimeError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)

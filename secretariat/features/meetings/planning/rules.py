@@ -1,0 +1,305 @@
+"""Compute the deadlines of a meeting, and define the usual agenda of each kind."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from secretariat.core.i18n import N_, TextChoices, get_choice_labels
+from secretariat.features.association.rules import (
+    ASSEMBLIES,
+    MeetingKind,
+    Statutes,
+    Territory,
+    compute_earliest_second_meeting_date,
+)
+from secretariat.features.meetings.rules import AssemblyPart, Ballot, compute_convocation_deadline
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+
+AUDITORS_DAYS = 45
+"""Days before the meeting when an auditor receives the accounts to be approved."""
+AUDITORS_ARTICLE = "C. com., art. R. 612-2"
+
+
+class PlanningStep(TextChoices):
+    """Enumerate the deadlines before a meeting, in the order used when they share a date."""
+
+    AUDITORS = "auditors", N_("Accounts to the auditor, where there is one")
+    SENDING = "sending", N_("Last day of sending")
+    DOCUMENTS = "documents", N_("Documents available")
+    CANDIDACIES = "candidacies", N_("Candidacies close")
+    PROXIES = "proxies", N_("Proxies returned")
+    MEETING = "meeting", N_("Meeting")
+
+
+class DeadlineStatus(enum.StrEnum):
+    """Enumerate the states of a deadline. A past closing date is ``CLOSED`` rather than ``LATE``."""
+
+    DONE = "done"
+    LATE = "late"
+    TODAY = "today"
+    COMING = "coming"
+    CLOSED = "closed"
+
+
+_CLOSING_STEPS = frozenset({PlanningStep.CANDIDACIES, PlanningStep.PROXIES, PlanningStep.MEETING})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlanningContext:
+    """Hold the inputs for computing deadlines; ``attached`` and ``expected`` are document titles."""
+
+    kind: MeetingKind
+    held_on: date
+    statutes: Statutes
+    territory: Territory
+    today: date
+    convened_on: date | None = None
+    candidacies_due_on: date | None = None
+    proxies_due_on: date | None = None
+    has_election: bool = False
+    agenda: tuple[AgendaSubject, ...] = ()
+    attached: tuple[str, ...] = ()
+    expected: tuple[str, ...] = ()
+
+    @property
+    def has_accounts(self) -> bool:
+        """Return whether the meeting is a general assembly with the accounts on its agenda."""
+        return self.kind in ASSEMBLIES and AgendaSubject.ACCOUNTS in self.agenda
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingDeadline:
+    """Describe one deadline before a meeting.
+
+    ``on`` is the effective date, ``raw_on`` the date before adjustment for non-working days, and ``ruled_on`` the date
+    set by the rule even if the user chose another (``is_chosen``). ``days`` is the required period; ``notice_given`` is
+    the notice counted from the sending date, or from today if nothing was sent. An advisory deadline never raises a
+    warning.
+    """
+
+    step: PlanningStep
+    on: date
+    raw_on: date
+    ruled_on: date
+    days: int
+    is_clear: bool
+    is_cautious: bool = False
+    article: str
+    status: DeadlineStatus
+    days_left: int
+    is_chosen: bool = False
+    is_advisory: bool = False
+    notice_given: int = 0
+
+    @property
+    def breaks_rule(self) -> bool:
+        """Return whether the notice given or the chosen candidacy date breaks the statutes."""
+        if self.step is PlanningStep.SENDING:
+            return self.notice_given < self.days and not self.is_advisory
+        return self.step is PlanningStep.CANDIDACIES and self.is_chosen and self.on > self.ruled_on
+
+
+def compute_deadlines(meeting: PlanningContext) -> tuple[MeetingDeadline, ...]:
+    """Compute the deadlines of a meeting in date order, ending with the meeting itself."""
+    statutes = meeting.statutes
+    deadlines = [_build_sending_deadline(meeting)]
+    if meeting.has_accounts:
+        deadlines.append(
+            _build_deadline(
+                meeting,
+                PlanningStep.AUDITORS,
+                AUDITORS_DAYS,
+                AUDITORS_ARTICLE,
+                is_clear=False,
+                is_advisory=True,
+                is_done=any(guess_subject(title) is AgendaSubject.ACCOUNTS for title in meeting.attached),
+            )
+        )
+    if meeting.kind in ASSEMBLIES:
+        if meeting.attached or meeting.expected or meeting.has_accounts:
+            deadlines.append(
+                _build_deadline(
+                    meeting,
+                    PlanningStep.DOCUMENTS,
+                    statutes.documents_days,
+                    statutes.articles.get("documents_days", ""),
+                    is_clear=statutes.specifies_clear_days,
+                    is_cautious=statutes.assumes_clear_days,
+                    is_done=bool(meeting.attached) and not meeting.expected,
+                    is_advisory=not statutes.specifies("documents_days"),
+                )
+            )
+        candidacy_days = statutes.compute_candidacy_closing_days(meeting.held_on)
+        if meeting.has_election and (candidacy_days or meeting.candidacies_due_on):
+            deadlines.append(
+                _build_deadline(
+                    meeting,
+                    PlanningStep.CANDIDACIES,
+                    candidacy_days,
+                    statutes.articles.get("candidacies_days", ""),
+                    chosen_on=meeting.candidacies_due_on,
+                )
+            )
+    if statutes.proxies_allowed and (meeting.proxies_due_on is not None or statutes.proxies_days):
+        deadlines.append(
+            _build_deadline(
+                meeting,
+                PlanningStep.PROXIES,
+                statutes.proxies_days,
+                statutes.articles.get("proxies_days", ""),
+                chosen_on=meeting.proxies_due_on,
+            )
+        )
+    deadlines.append(_build_deadline(meeting, PlanningStep.MEETING, 0, ""))
+    order = list(PlanningStep)
+    return tuple(sorted(deadlines, key=lambda deadline: (deadline.on, order.index(deadline.step))))
+
+
+def _build_sending_deadline(meeting: PlanningContext) -> MeetingDeadline:
+    limit = compute_convocation_deadline(
+        meeting.held_on, meeting.statutes, meeting.territory, meeting.convened_on or meeting.today
+    )
+    return MeetingDeadline(
+        step=PlanningStep.SENDING,
+        on=limit.last_on,
+        raw_on=limit.raw_on,
+        ruled_on=limit.last_on,
+        days=limit.notice_days,
+        is_clear=limit.is_clear,
+        is_cautious=limit.is_cautious,
+        article=limit.article,
+        status=_compute_status(limit.last_on, meeting.today, is_done=meeting.convened_on is not None),
+        days_left=(limit.last_on - meeting.today).days,
+        notice_given=limit.notice_given,
+        is_advisory=limit.is_advised,
+    )
+
+
+def _build_deadline(
+    meeting: PlanningContext,
+    step: PlanningStep,
+    days: int,
+    article: str,
+    *,
+    chosen_on: date | None = None,
+    is_clear: bool = False,
+    is_cautious: bool = False,
+    is_done: bool = False,
+    is_advisory: bool = False,
+) -> MeetingDeadline:
+    ruled_on = meeting.held_on - timedelta(days=days + (is_clear or is_cautious))
+    on = chosen_on or ruled_on
+    return MeetingDeadline(
+        step=step,
+        on=on,
+        raw_on=ruled_on,
+        ruled_on=ruled_on,
+        days=days,
+        is_clear=is_clear,
+        is_cautious=is_cautious,
+        article=article,
+        status=_compute_status(on, meeting.today, is_done=is_done, closes=step in _CLOSING_STEPS),
+        days_left=(on - meeting.today).days,
+        is_chosen=chosen_on is not None,
+        is_advisory=is_advisory,
+    )
+
+
+def _compute_status(on: date, today: date, *, is_done: bool, closes: bool = False) -> DeadlineStatus:
+    if is_done:
+        return DeadlineStatus.DONE
+    if on == today:
+        return DeadlineStatus.TODAY
+    if on > today:
+        return DeadlineStatus.COMING
+    return DeadlineStatus.CLOSED if closes else DeadlineStatus.LATE
+
+
+def compute_earliest_second_meeting(first_on: date, statutes: Statutes) -> date:
+    """Return the first date on which the second meeting may be held (AG-11, TV-AG-02)."""
+    days = statutes.second_gap_days
+    return compute_earliest_second_meeting_date(first_on, days, statutes.notice_mode) if days else first_on
+
+
+_ItemSpec = tuple[str, str, Ballot, AgendaSubject]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DefaultAgendaItem:
+    """Describe a default item; ``title`` may contain ``{year}``, ``{past_year}`` and ``{next_year}``."""
+
+    title: str
+    presenter: str = ""
+    ballot: Ballot = Ballot.OPEN
+    subject: AgendaSubject = AgendaSubject.OTHER
+    part: AssemblyPart = AssemblyPart.ORDINARY
+
+
+class AgendaSuggestionKind(TextChoices):
+    """Enumerate the reasons for suggesting an item, in agenda order."""
+
+    APPROVAL = "approval", N_("Minutes to approve")
+    FOLLOW_UP = "follow_up", N_("Open decisions")
+    CARRIED = "carried", N_("Carried over")
+    RATIFICATION = "ratification", N_("Co-option to ratify")
+
+
+SUGGESTION_LABELS = get_choice_labels(AgendaSuggestionKind)
+
+
+def _build_items(part: AssemblyPart, *specs: _ItemSpec) -> tuple[DefaultAgendaItem, ...]:
+    return tuple(
+        DefaultAgendaItem(title=title, presenter=presenter, ballot=ballot, subject=subject, part=part)
+        for title, presenter, ballot, subject in specs
+    )
+
+
+PREVIOUS_MINUTES = DefaultAgendaItem(
+    title=N_("Approval of the minutes of the previous assembly"),
+    presenter=N_("President"),
+    subject=AgendaSubject.MINUTES,
+)
+_FORMALITIES: _ItemSpec = (N_("Powers for formalities"), "", Ballot.OPEN, AgendaSubject.FORMALITIES)
+_OTHER_BUSINESS: _ItemSpec = (N_("Any other business"), "", Ballot.NONE, AgendaSubject.QUESTIONS)
+_ORDINARY: tuple[_ItemSpec, ...] = (
+    (N_("President’s report"), N_("President"), Ballot.OPEN, AgendaSubject.REPORT),
+    (N_("Activity report {past_year}"), N_("Secretary"), Ballot.OPEN, AgendaSubject.ACTIVITY),
+    (N_("Accounts {past_year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
+    (N_("Discharge of the directors"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.DISCHARGE),
+    (N_("Allocation of the result"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.RESULT),
+    (N_("Budget {year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.BUDGET),
+    (N_("Membership fees {next_year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.DUES),
+    (N_("Election of directors"), "", Ballot.OPEN, AgendaSubject.ELECTION),
+)
+_EXTRAORDINARY: tuple[_ItemSpec, ...] = (
+    (N_("Reasons for the changes of the statutes"), N_("President"), Ballot.NONE, AgendaSubject.OTHER),
+    (N_("Changes of the statutes"), N_("President"), Ballot.OPEN, AgendaSubject.STATUTES),
+    _FORMALITIES,
+)
+DEFAULT_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
+    MeetingKind.ORDINARY: _build_items(AssemblyPart.ORDINARY, *_ORDINARY, _FORMALITIES, _OTHER_BUSINESS),
+    MeetingKind.EXTRAORDINARY: _build_items(AssemblyPart.ORDINARY, *_EXTRAORDINARY),
+    MeetingKind.MIXED: (
+        *_build_items(AssemblyPart.ORDINARY, *_ORDINARY),
+        *_build_items(AssemblyPart.EXTRAORDINARY, *_EXTRAORDINARY),
+    ),
+    MeetingKind.BOARD: _build_items(
+        AssemblyPart.ORDINARY,
+        (N_("Admissions and departures"), N_("Secretary"), Ballot.OPEN, AgendaSubject.ADMISSIONS),
+        (N_("State of the accounts and of the dues"), N_("Treasurer"), Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Projects and events"), "", Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Date of the next meeting"), "", Ballot.NONE, AgendaSubject.OTHER),
+        _OTHER_BUSINESS,
+    ),
+    MeetingKind.BUREAU: _build_items(
+        AssemblyPart.ORDINARY,
+        (N_("Current business"), "", Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Preparation of the next board"), N_("Secretary"), Ballot.NONE, AgendaSubject.OTHER),
+        _OTHER_BUSINESS,
+    ),
+    MeetingKind.COMMISSION: _build_items(
+        AssemblyPart.ORDINARY, (N_("Progress of the work"), "", Ballot.NONE, AgendaSubject.OTHER), _OTHER_BUSINESS
+    ),
+}

@@ -1,0 +1,163 @@
+"""Load the attendance list of a meeting, and find who reached the limit of unexcused absences (CA-6)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from datetime import date, timedelta
+
+from sqlalchemy import and_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.queries import load_committee_rows, load_mandates_in_office
+from secretariat.features.committees.queries.composition_and_vacancies import (
+    MEETING_KIND_BY_COMMITTEE,
+    load_committee_statutes,
+)
+from secretariat.features.committees.rows import CommitteeWarning, CommitteeWarningKind, MandateRow
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry
+
+
+def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -> tuple[MeetingAttendanceRow, ...]:
+    """Load the attendance of everyone on the roll, followed by other attendees and guests."""
+    recorded: dict[int, Attendance] = {}
+    guests: list[Attendance] = []
+    for attendance in queries.load_attendance_records(session, meeting.id):
+        if attendance.party_id is None:
+            guests.append(attendance)
+        else:
+            recorded[attendance.party_id] = attendance
+    is_assembly = meeting.kind in ASSEMBLIES
+    rows = [_build_roll_row(entry, recorded.pop(entry.party_id, None), is_assembly) for entry in roll.entries]
+    for attendance in (*recorded.values(), *guests):
+        rows.append(
+            copy_fields(
+                MeetingAttendanceRow,
+                attendance,
+                key=f"a{attendance.id}",
+                attendance_id=attendance.id,
+                number="",
+                sort_key=attendance.name.casefold(),
+            )
+        )
+    return tuple(rows)
+
+
+def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:
+    attendee = attendance.organisation if attendance is not None and attendance.organisation != entry.name else ""
+    person = attendee or entry.representative  # Name the alternate who came, not the expected representative.
+    return copy_fields(
+        MeetingAttendanceRow,
+        entry,
+        key=f"p{entry.party_id}",
+        attendance_id=attendance.id if attendance else None,
+        name=(person or entry.name) if is_assembly else entry.name,
+        organisation=entry.name if is_assembly and person else entry.representative,
+        title="" if is_assembly else entry.college,
+        presence=attendance.presence if attendance else None,
+        represented_by=attendance.represented_by if attendance else "",
+    )
+
+
+def load_absence_warnings(session: Session, meeting: Meeting) -> tuple[Reason, ...]:
+    """Return a warning for each committee member who reached the limit of unexcused absences.
+
+    Only recorded meetings within the current mandate count. The warning has no effect on the mandate.
+    """
+    statutes = queries.load_meeting_statutes(session, meeting)
+    if statutes.absences_limit is None:
+        return ()
+    seats = {seat.person_id: seat for seat in load_meeting_mandates(session, meeting)}
+    absences = _load_absences(
+        session,
+        seats,
+        body_id=meeting.body_id,
+        kind=meeting.kind,
+        before=meeting.held_on,
+        limit=statutes.absences_limit,
+        article=statutes.articles.get("absences_limit", ""),
+    )
+    return tuple(absence.reason for absence in absences)
+
+
+def load_absence_rows(session: Session, on: date) -> tuple[AbsenceRow, ...]:
+    """Load the board and bureau members who have reached the absence limit on a date."""
+    absences: list[AbsenceRow] = []
+    for body in load_committee_rows(session, on):
+        kind = MEETING_KIND_BY_COMMITTEE.get(body.kind)
+        statutes = load_committee_statutes(session, body.kind, on) if kind is not None else None
+        if kind is None or statutes is None or statutes.absences_limit is None:
+            continue
+        seats = {seat.person_id: seat for seat in load_mandates_in_office(session, body.id, on)}
+        absences += _load_absences(
+            session,
+            seats,
+            body_id=body.id,
+            kind=kind,
+            before=on + timedelta(days=1),
+            limit=statutes.absences_limit,
+            article=statutes.articles.get("absences_limit", ""),
+        )
+    return tuple(absences)
+
+
+def iter_committee_warnings(session: Session, on: date) -> Iterator[tuple[int, CommitteeWarning]]:
+    """Yield (committee id, warning) for each member who has reached the absence limit on a date."""
+    for absence in load_absence_rows(session, on):
+        message, values = absence.reason
+        kind = CommitteeWarningKind.ABSENCES
+        yield (
+            absence.body_id,
+            CommitteeWarning(kind=kind, message=message, values=values, mandate_id=absence.mandate_id),
+        )
+
+
+def _load_absences(
+    session: Session,
+    seats: Mapping[int, MandateRow],
+    *,
+    body_id: int,
+    kind: MeetingKind,
+    before: date,
+    limit: int,
+    article: str,
+) -> list[AbsenceRow]:
+    query = (
+        select(RollLine.party_id, Meeting.held_on, Attendance.presence)
+        .join(Roll, Roll.id == RollLine.roll_id)
+        .join(Meeting, Meeting.id == Roll.meeting_id)
+        .outerjoin(Attendance, and_(Attendance.meeting_id == Meeting.id, Attendance.party_id == RollLine.party_id))
+        .where(
+            Meeting.body_id == body_id,
+            Meeting.kind == kind,
+            Meeting.state == MeetingState.CLOSED,
+            Meeting.held_on < before,
+        )
+        .order_by(Meeting.held_on, Meeting.id)
+    )
+    held: dict[int, int] = defaultdict(int)
+    missed: dict[int, list[date]] = defaultdict(list)
+    for party_id, held_on, presence in session.execute(query):
+        if party_id in seats and held_on >= seats[party_id].starts_on:
+            held[party_id] += 1
+            if presence in (None, AttendanceStatus.ABSENT):
+                missed[party_id].append(held_on)
+    return [
+        AbsenceRow(
+            body_id=body_id,
+            mandate_id=seats[party_id].id,
+            person=seats[party_id].person,
+            missed_on=tuple(days),
+            held_count=held[party_id],
+            limit=limit,
+            article=article,
+        )
+        for party_id, days in sorted(missed.items(), key=lambda item: seats[item[0]].sort_key)
+        if len(days) >= limit
+    ]

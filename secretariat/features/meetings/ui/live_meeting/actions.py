@@ -1,0 +1,539 @@
+"""Run the actions of a live meeting in the background: check-in, opening, votes, elections and closing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.routes import MeetingRoute, MeetingStep
+from secretariat.db.idempotency import get_current_operation
+from secretariat.features.meetings.live_meeting.commands import (
+    CorrectRoll,
+    MeetingCheckIn,
+    MeetingCheckOut,
+    OpenLiveMeeting,
+    TakeNote,
+)
+from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.text import format_vote_count, join_clauses
+from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
+from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
+from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
+from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
+from secretariat.features.meetings.ui.live_meeting.vote_prompts import ask_amendment, ask_birth_dates
+from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
+from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
+from secretariat.features.meetings.voting.commands import (
+    MarkVoted,
+    RecordCounts,
+    RecordNamedVotes,
+    RecordRound,
+    SaveResolution,
+)
+from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint
+from secretariat.ui.actions import act
+
+
+class LiveVoteActions:
+    """Save the votes and elections entered in the live meeting window."""
+
+    def __init__(self, page: LiveMeetingView) -> None:
+        self._page = page
+        self._context = page.context
+        self._app = page.app
+
+    def open_vote(self, resolution_id: int) -> None:
+        """Open the vote on a resolution and reload the page, buffering the keys typed meanwhile."""
+        page = self._page
+
+        def reload() -> None:
+            page.focus_after_load = True
+            page.load()
+
+        page.typed_ahead.begin()
+        act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page).ended.connect(
+            reload
+        )
+
+    def create_restore_point(self) -> Callable[[], None]:
+        """Return a function that undoes every action from now on, including unsaved counts."""
+        undo = make_undo_checkpoint(self._context, self._page)
+        voter_list = self._page.vote.voters.list
+        line = voter_list.currentIndex().row()
+
+        def restore() -> None:
+            self._page.vote.flush_autosave()
+            undo()
+            voter_list.select_row(line)
+
+        return restore
+
+    def record_counts(self, entry: VoteCountEntryModel) -> None:
+        """Save the typed counts, then make them the entry's baseline for the next save."""
+        command = RecordCounts(
+            resolution_id=entry.detail.resolution.id, counts=entry.typed_counts(), before=entry.baseline
+        )
+
+        def on_saved(_none: object) -> None:
+            entry.baseline = command.counts
+
+        self._save_counts(self._page.vote, lambda: self._app.voting.record_counts(command), on_saved)
+
+    def proclaim(self, entry: VoteCountEntryModel) -> None:
+        """Save the counts of a vote, proclaim its result and go to the next point."""
+        page, voting = self._page, self._app.voting
+        resolution = entry.detail.resolution
+        explanation, casting = page.vote.explanation.text().strip(), page.vote.casting_choice
+        needs_counts = entry.is_changed and resolution.method is not VoteProcedure.ROLL_CALL
+        command = RecordCounts(resolution_id=resolution.id, counts=entry.typed_counts(), before=entry.baseline)
+
+        def work() -> VoteFigures:
+            if needs_counts:
+                voting.record_counts(command)
+            return voting.proclaim(resolution.id, casting=casting, explanation=explanation)
+
+        def on_proclaimed(figures: VoteFigures) -> None:
+            """Stay on the point if another round follows or a slate was rejected; otherwise advance."""
+            if (figures.ranking and figures.ranking.staying) or (resolution.election_id and not figures.is_adopted):
+                page.focus_after_load = True
+            else:
+                page.go_next()
+
+        self._run_action(work, then=on_proclaimed)
+
+    def skip_resolution(self, resolution_id: int, reason: str) -> None:
+        """Record why a resolution is not put to the vote, and go to the next point."""
+        page = self._page
+        self._run_action(
+            lambda: self._app.voting.mark_not_put_to_vote(resolution_id, reason), then=lambda _none: page.go_next()
+        )
+
+    def set_method(self, resolution_id: int, method: VoteProcedure) -> None:
+        """Save any pending counts, then change the resolution's voting procedure."""
+        self._page.vote.flush_autosave()
+        self._run_action(lambda: self._app.voting.set_method(resolution_id, method))
+
+    def request_secret_ballot(self, requester_count: int) -> None:
+        """Record that a number of voters request a secret ballot on the current resolution."""
+        page, panel, point = self._page, self._page.centre.secrecy, self._page.current_point()
+        if point is None or point.resolution is None:
+            return
+        resolution_id = point.resolution.id
+        page.vote.flush_autosave()
+        act(
+            self._context,
+            lambda _p: self._app.voting.request_secret_ballot(resolution_id, requester_count),
+            on_done=lambda _none: panel.leave(),
+            on_refused=lambda error: panel.show_error(str(error)),
+            owner=page,
+        )
+
+    def recuse(self, party_id: int, reason: str) -> None:
+        """Exclude a voter from the vote on the current resolution, recording the reason."""
+        point = self._page.current_point()
+        if point is not None and point.resolution is not None:
+            resolution_id = point.resolution.id
+            self._run_action(lambda: self._app.voting.recuse(resolution_id, party_id, reason))
+
+    def unrecuse(self, party_id: int) -> None:
+        """Cancel a voter's recusal from the current resolution."""
+        point = self._page.current_point()
+        if point is not None and point.resolution is not None:
+            resolution_id = point.resolution.id
+            self._run_action(lambda: self._app.voting.unrecuse(resolution_id, party_id))
+
+    def record_roll_call_vote(self, resolution_id: int, party_id: int, choice: BallotChoice) -> None:
+        command = RecordNamedVotes(resolution_id=resolution_id, choices={party_id: choice})
+        self._run_action(lambda: self._app.voting.record_named_votes(command))
+
+    def mark_voted(self, resolution_id: int, party_id: int, has_voted: bool) -> None:
+        """Tick or untick a voter on the list of those who cast a ballot."""
+        command = MarkVoted(party_ids=(party_id,), resolution_id=resolution_id)
+        voting = self._app.voting
+        self._run_action(lambda: voting.mark_voted(command) if has_voted else voting.unmark_voted(command))
+
+    def import_online_votes(self, files: Sequence[Path] = ()) -> None:
+        """Open the dialog that imports online votes; unlabelled columns apply to the current vote."""
+        page, point = self._page, self._page.current_point()
+        current_poll = point.poll if point is not None and page.live is not None and page.live.is_open else ""
+        if page.vote_tool is not None:
+            page.flush_counts()
+            request = MeetingToolRequest(meeting_id=page.meeting_id, files=files, poll_key=current_poll)
+            page.vote_tool.open(page, request).finished.connect(page.take_focus)
+
+    def settle_doubt(self, doubt: AdvanceVoteIssue, are_counted: bool) -> None:
+        """Record the chair's decision to count or discard doubtful advance votes."""
+        voting, meeting_id = self._app.voting, self._page.meeting_id
+        self._run_action(
+            lambda: voting.record_chair_ruling(meeting_id, doubt, are_counted=are_counted),
+            then=self._focus_after_reload,
+        )
+
+    # Elections
+
+    def connect_election(self, view: ElectionView) -> None:
+        """Connect the signals of the election view to the voting service."""
+        voting = self._app.voting
+        view.open_requested.connect(
+            lambda id_: self._run_action(lambda: voting.open_round(id_), then=self._focus_after_reload)
+        )
+        view.counts_typed.connect(
+            lambda typed: self._run_action(
+                lambda: voting.record_round(typed), then=lambda _none: view.set_baseline(typed)
+            )
+        )
+        view.lot_requested.connect(self._break_tie)
+        view.withdraw_requested.connect(
+            lambda id_: self._run_action(lambda: voting.withdraw_candidate(id_), then=self._focus_after_reload)
+        )
+        view.end_requested.connect(self._end_election)
+        view.close_requested.connect(self._close_round)
+        view.marked.connect(self._mark_round)
+
+    def _break_tie(self, round_id: int, undated: tuple[CandidateRow, ...]) -> None:
+        if undated and (live := self._page.live) is not None:
+            dialog = ask_birth_dates(self._context, self._page, round_id, undated, live.detail.meeting.held_on)
+            dialog.accepted.connect(lambda: self._focus_after_reload(None))
+        else:
+            self._run_action(lambda: self._app.voting.draw_lot(round_id))
+
+    def amend(self) -> None:
+        """Open the dialog that amends the current resolution before its vote."""
+        if (entry := self._page.vote.entry) is not None:
+            dialog = ask_amendment(self._context, self._page, entry.detail.resolution, self._page.opening.known_names())
+            dialog.finished.connect(lambda _result: self._page.take_focus())
+
+    def _end_election(self, election_id: int) -> None:
+        """End an election, asking for confirmation if another round could still fill seats."""
+        page, voting, point = self._page, self._app.voting, self._page.current_point()
+        election, live = point.election if point is not None else None, page.live
+        if election is None or live is None or election.id != election_id:
+            return
+        is_explicit = election.kind is ElectionKind.APPROVAL  # Its button already reads « Leave vacant ».
+        if (
+            live.is_open
+            and election.needs_next
+            and not is_explicit
+            and not self._context.ask(
+                page,
+                _("End the election without a further round?"),
+                format_vacant_seats(election),
+                verb=_("End the election"),
+                is_final=False,
+            )
+        ):
+            return
+        self._run_action(lambda: voting.close_election(election_id, leaves_vacant=True), then=self._focus_after_reload)
+
+    def _mark_round(self, round_id: int, party_id: int, is_on: bool) -> None:
+        command, voting = MarkVoted(party_ids=(party_id,), round_id=round_id), self._app.voting
+        self._run_action(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
+
+    def _close_round(self, round_id: int, command: RecordRound, proclaims: bool, leaves_tie: bool) -> None:
+        """Save and close a round. With ``proclaims``, the election also ends if all seats are filled."""
+        voting = self._app.voting
+
+        def work() -> None:
+            voting.record_round(command)
+            voting.close_round(round_id, proclaims=proclaims, leaves_tie=leaves_tie)
+
+        self._run_action(work, then=self._focus_after_reload)
+
+    def _focus_after_reload(self, _result: object) -> None:
+        self._page.focus_after_load = True
+
+    def _save_counts(self, view: VoteView, work: Callable[[], Any], then: Callable[[Any], Any]) -> None:
+        """Save counts in the background, protecting them from reloads until the job ends."""
+
+        def on_ended() -> None:
+            view.pending_writes -= 1
+
+        view.pending_writes += 1
+        act(self._context, lambda _progress: work(), on_done=then, owner=self._page).ended.connect(on_ended)
+
+    def _run_action(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
+        act(self._context, lambda _progress: work(), on_done=then, owner=self._page)
+
+
+class LiveMeetingActions(LiveVoteActions):
+    """Run the actions of the live meeting window; errors appear inline or in the notice bar."""
+
+    def __init__(self, page: LiveMeetingView) -> None:
+        super().__init__(page)
+        self.arrival_operations: set[str] = set()  # The check-in panel shows these results itself.
+
+    # Check-in
+
+    def check_in(self, party_id: int, mode: ParticipationMode, card: str = "") -> None:
+        """Record an arrival, then show the votes held and any proxy or advance vote notice."""
+        page, service = self._page, self._app.live_meeting
+        command = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode, card=card)
+        name = page.live.name(party_id) if page.live is not None else ""
+        page.presence.check_in.show_status("neutral", name, _("being checked in…"))
+
+        def on_done(result: MeetingCheckInResult) -> None:
+            live = page.live
+            if live is not None and live.detail.meeting.id == command.meeting_id:
+                before = live.snapshot
+                live.apply_check_in(result)
+                page.on_checked_in()
+                givers = len(live.snapshot.givers_of(result.party_id))
+                detail = _(
+                    "{time}, {votes}",
+                    time=live.format_time(result.at),
+                    votes=live_meeting_text.format_votes_held(live.snapshot, result.party_id, givers),
+                )
+                consequence = live_meeting_text.format_arrival_proxy_notice(before, live.snapshot, result.party_id)
+                detail = f"{detail}. {consequence}" if consequence else detail
+                advance_warning = live_meeting_text.format_arrival_advance_warning(live, result.party_id, page.points)
+                page.presence.check_in.show_status(
+                    "warn" if advance_warning else "ok",
+                    result.person or result.name,
+                    join_clauses((detail, advance_warning)),
+                    undo_entry_id=page.last_entry_id,
+                )
+
+        def on_error(error: UserError) -> None:
+            page.presence.check_in.show_status("warn", str(error))
+
+        def work(_progress: object) -> MeetingCheckInResult:
+            self.arrival_operations.add(get_current_operation().number)
+            return service.check_in(command)
+
+        act(self._context, work, on_done=on_done, on_refused=on_error, owner=page)
+
+    def check_in_all(self, arrivals: list[MeetingCheckIn]) -> None:
+        meeting_id = self._page.meeting_id
+        self._page.presence.check_in.begin_arrival()
+        self._run_action(lambda: self._app.live_meeting.check_in_all(meeting_id, arrivals))
+
+    def correct_roll(self, party_id: int, reason: str, votes: int) -> None:
+        """Give a member the right to vote at check-in, and check them in if needed."""
+        page, service = self._page, self._app.live_meeting
+        panel, live = page.presence.check_in, page.live
+        assert live is not None
+        correction = CorrectRoll(
+            meeting_id=page.meeting_id, party_id=party_id, may_vote=True, reason=reason, votes=votes
+        )
+        arrival = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=panel.chosen_mode)
+        name, is_there = live.name(party_id), live.is_present(party_id)
+
+        def work(_progress: object) -> None:
+            service.correct_roll(correction)
+            if not is_there:
+                service.check_in(arrival)
+
+        def on_done(_none: object) -> None:
+            panel.begin_arrival()
+            panel.show_status(
+                "ok",
+                name,
+                _("{votes}; {reason}", votes=format_vote_count(votes), reason=reason),
+                undo_entry_id=page.last_entry_id,
+            )
+
+        act(
+            self._context,
+            work,
+            on_done=on_done,
+            on_refused=lambda error: panel.show_status("warn", str(error)),
+            owner=page,
+        )
+
+    def add_newcomers(self) -> None:
+        """Add to the roll the members who joined after it was frozen."""
+        page, panel = self._page, self._page.presence.check_in
+
+        def on_done(names: tuple[str, ...]) -> None:
+            panel.begin_arrival()
+            panel.show_status(
+                "ok", format_truncated_names(names), _("added to the roll"), undo_entry_id=page.last_entry_id
+            )
+
+        act(
+            self._context,
+            lambda _progress: self._app.live_meeting.add_newcomers(page.meeting_id),
+            on_done=on_done,
+            on_refused=lambda error: panel.show_status("warn", str(error)),
+            owner=page,
+        )
+
+    def check_out(self, party_id: int, holder_id: int | None) -> None:
+        """Record a departure, leaving a proxy to `holder_id` if given."""
+        page = self._page
+        panel = page.presence.check_in
+
+        def on_done(_movement: int) -> None:
+            live = page.live
+            name = live.name(party_id) if live is not None else ""
+            holder = live.name(holder_id) if live is not None and holder_id is not None else ""
+            detail = (
+                pgettext("movement", "left, proxy to {name}", name=holder) if holder else pgettext("movement", "left")
+            )
+            panel.show_status("ok", name, detail, undo_entry_id=page.last_entry_id)
+            panel.end_departure()
+
+        def work(_progress: object) -> int:
+            command = MeetingCheckOut(meeting_id=page.meeting_id, party_id=party_id, holder_id=holder_id)
+            return self._app.live_meeting.check_out(command)
+
+        act(
+            self._context,
+            work,
+            on_done=on_done,
+            on_refused=lambda error: panel.show_status("warn", str(error)),
+            owner=page,
+        )
+
+    def undo(self, entry_id: int) -> None:
+        """Undo the journal entry of the last check-in action, and no other."""
+        self._page.presence.check_in.show_status("ok", "")
+        self._run_action(lambda: self._app.undo(entry_id))
+
+    # Opening and closing
+
+    def open_meeting(self, command: OpenLiveMeeting) -> None:
+        """Open the meeting, creating a resolution for each item to vote that has none."""
+
+        def work() -> None:
+            self._app.voting.create_resolutions_from_agenda(command.meeting_id)
+            self._app.live_meeting.open_meeting(command)
+
+        self._run_action(work, then=self._on_opened)
+
+    def _on_opened(self, _result: object) -> None:
+        self._page.live, self._page.current, self._page.focus_after_load = None, "", True
+        self._page.load()
+
+    def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
+        """Open the meeting and close it for lack of a quorum, after confirmation."""
+        self._page.agenda.notes.submit_pending()
+        self._confirm_quorum_failure(command)
+
+    def _has_quorum_failed(self) -> bool:
+        """Return whether the quorum is missing and none of the planned votes was held."""
+        live, points = self._page.live, self._page.points
+        votes = [point for point in points if point.resolution is not None or point.election is not None]
+        is_voted = any(
+            (point.resolution is not None and point.resolution.figures is not None)
+            or (point.election is not None and point.election.round_rows)
+            for point in votes
+        )
+        return live is not None and bool(votes) and not live.snapshot.quorum.is_reached and not is_voted
+
+    def _confirm_quorum_failure(self, opening: OpenLiveMeeting | None = None) -> None:
+        service, meeting_id = self._app.live_meeting, self._page.meeting_id
+
+        def work() -> None:
+            if opening is not None and service.detail(meeting_id).opened_at is None:
+                service.open_meeting(opening)
+            service.close_meeting(meeting_id, without_quorum=True)
+
+        if self._context.ask(
+            self._page,
+            _("Record that the quorum fails?"),
+            _("The sitting ends without deciding anything, and a second meeting is called."),
+            verb=_("Record that the quorum fails"),
+            is_final=True,
+        ):
+            self._run_action(work, then=self._focus_after_reload)
+
+    def change_officers(self, command: OpenLiveMeeting) -> None:
+        self._run_action(
+            lambda: self._app.live_meeting.change_officers(command), then=lambda _none: self._page.show_point()
+        )
+
+    def pause_or_resume(self) -> None:
+        live, service, meeting_id = self._page.live, self._app.live_meeting, self._page.meeting_id
+        if live is not None and live.is_open:
+            self._run_action(lambda: service.resume(meeting_id) if live.is_paused else service.pause(meeting_id))
+
+    def close(self, *, always_confirm: bool = False) -> None:
+        """Close the meeting, asking first if votes remain; offer to record a failed quorum instead."""
+        page = self._page
+        if page.live is None or not page.live.is_open:
+            return
+        page.agenda.notes.submit_pending()
+        if self._has_quorum_failed():
+            self._confirm_quorum_failure()
+            return
+        votes = [point for point in page.points if point.resolution is not None or point.election is not None]
+        running_elections = [point.election for point in votes if point.election is not None and point.is_running]
+        unvoted = [point.title for point in votes if not point.is_done and point.election not in running_elections]
+        unfinished = [election.title for election in running_elections if election.needs_next]
+        warnings = []
+        if unvoted:
+            warnings.append(_("Not voted yet: {titles}.", titles=", ".join(unvoted)))
+        if unfinished:
+            warnings.append(_("No further round, seats stay vacant: {titles}.", titles=", ".join(unfinished)))
+        if always_confirm and not warnings:  # Enter steps through the items and is easily pressed once too often.
+            warnings.append(_("Nothing can be put to the vote afterwards."))
+        if warnings and not self._context.ask(
+            page,
+            _("Close the sitting?"),
+            " ".join(warnings),
+            verb=_("Close the sitting"),
+            is_final=True,
+        ):
+            return
+        meeting_id = page.meeting_id
+        page.current = "end"
+        self._run_action(
+            lambda: self._app.live_meeting.close_meeting(meeting_id), then=lambda _none: self.go_to_minutes()
+        )
+
+    def go_to_second_convocation(self) -> None:
+        self._context.go_to(MeetingRoute(self._page.meeting_id, MeetingStep.SECOND))
+
+    def go_to_minutes(self) -> None:
+        self._context.go_to(MeetingRoute(self._page.meeting_id, MeetingStep.MINUTES))
+
+    def take_note(self, text: str) -> None:
+        """Save a note on the current agenda item, restoring the typed text if it is refused."""
+        page, point = self._page, self._page.current_point()
+        command = TakeNote(
+            meeting_id=page.meeting_id, text=text, agenda_item_id=point.item_id if point is not None else None
+        )
+
+        def on_error(error: UserError) -> None:
+            page.agenda.notes.set_pending_text(text)
+            self._context.notify(str(error), kind="refused")
+
+        act(self._context, lambda _progress: self._app.live_meeting.take_note(command), on_refused=on_error, owner=page)
+
+    def begin_resolution(self) -> None:
+        """Open the form for a new resolution, linked to the current item if it has no pending vote."""
+        page = self._page
+        live = page.live
+        if live is None or not live.is_open or page.centre.is_editing:
+            return
+        page.vote.flush_autosave()
+        meeting, voting, point = live.detail.meeting, self._app.voting, page.current_point()
+        item_id = (point.item_id or 0) if point is not None and (point.is_done or point.is_discussion) else 0
+
+        def show(rules: dict[AssemblyPart, MajorityRule]) -> None:
+            page.centre.setCurrentWidget(page.centre.resolution_editor)
+            page.centre.resolution_editor.open_for(meeting, rules, item_id)
+
+        self._run_action(lambda: voting.load_default_majority_rules(meeting.id), then=show)
+
+    def add_resolution(self, command: SaveResolution) -> None:
+        """Save a new resolution and select it, unless a vote is running."""
+        page, editor = self._page, self._page.centre.resolution_editor
+
+        def on_added(resolution_id: int) -> None:
+            editor.close_after_save()
+            if not any(point.is_running for point in page.points):
+                page.choose_point(f"resolution:{resolution_id}")
+
+        editor.execute_command(self._context, command, self._app.voting.save_resolution, on_added)

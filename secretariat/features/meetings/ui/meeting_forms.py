@@ -1,0 +1,389 @@
+"""Provide the forms of a meeting, an agenda item, a document title and a second meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from datetime import date, time
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, get_choice_labels, pgettext
+from secretariat.features.association.date_warnings import check_upcoming_date
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.rows import CommitteeRow
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.planning.commands import CallSecondMeeting
+from secretariat.features.meetings.planning.rows import SecondMeetingWindow
+from secretariat.features.meetings.planning.text import format_second_meeting_dates
+from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
+from secretariat.features.meetings.rules import BALLOT_LABELS, Ballot
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    get_default_ballot,
+    get_standard_resolution_text,
+    guess_subject,
+    omit_standard_text,
+)
+from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
+from secretariat.ui.actions import submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_COMMITTEE_KINDS = {
+    MeetingKind.BOARD: (CommitteeKind.BOARD,),
+    MeetingKind.BUREAU: (CommitteeKind.BUREAU,),
+    MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
+}
+
+
+class MeetingForm(FormWidget):
+    """Show the fields of a meeting. Fields specific to general assemblies are hidden for other kinds."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.today = date.today()
+        self.saved_date: date | None = None
+        self._committees: tuple[CommitteeRow, ...] = ()
+        candidacy = QPlainTextEdit()
+        candidacy.setMaximumHeight(72)
+        self.kind = ComboField(list_meeting_kinds(()))
+        self.body = ComboField([(None, "")])
+        self.typical_agenda_checkbox = QCheckBox(_("Begin with the usual agenda, and with what earlier meetings left"))
+        self.add("kind", pgettext("meeting", "Kind"), self.kind, 6)
+        self.add("body_id", _("Body"), self.body, 6)
+        self.add("title", _("Title"), QLineEdit(), help=_("Empty: the usual title"))
+        held_on = DateEdit(DateTense.COMING, today=self._today)
+        self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
+        self.add("starts", _("Start hour"), TimeEdit(), 3, required=True)
+        self.add("ends", _("End hour"), TimeEdit(), 3)
+        rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
+        self.add_section(_("Where"))
+        self.add("room", _("Room"), QLineEdit(), 6)
+        self.add("street", _("Address"), QLineEdit(), 6)
+        self.add("postcode", _("Postcode"), QLineEdit(), 3)
+        self.add("city", _("Town"), QLineEdit(), 9)
+        self.add("video_link", _("Video link"), QLineEdit(), 9)
+        self.add("video_opens", _("Opens at hour"), TimeEdit(), 3)
+        self.add_section(_("Convocation"))
+        self.add("convened_by", _("Who convenes"), QLineEdit(), 12, help=_("As printed: “the president”"))
+        self.assembly_fields = (
+            rank,
+            self.add("proxies_due_on", _("Proxies returned by"), DateEdit(DateTense.COMING, today=self._today), 4),
+            self.add("proxies_due_at", _("Hour"), TimeEdit(), 3),
+            self.add("roll_on", _("Roll drawn up on"), DateEdit(DateTense.COMING, today=self._today), 5),
+            self.add(
+                "candidacies_due_on",
+                _("Candidacies close on"),
+                DateEdit(DateTense.COMING, today=self._today),
+                5,
+                help=_("Empty: as the statutes say"),
+            ),
+            self.add("candidacy_text", _("Call for candidates"), candidacy),
+        )
+        self.add_widget(self.typical_agenda_checkbox)
+        self.kind.currentIndexChanged.connect(lambda _index: self._on_kind_changed())
+
+    def prepare(self, committees: tuple[CommitteeRow, ...], today: date) -> None:
+        """Set the committees to choose from and the current date in the association's time zone."""
+        self._committees, self.today = committees, today
+        self._on_kind_changed()
+
+    def _on_kind_changed(self) -> None:
+        kind = self.kind.value()
+        is_assembly = kind in ASSEMBLIES
+        kinds = (CommitteeKind.ASSEMBLY,) if is_assembly else _COMMITTEE_KINDS[kind]
+        options = [(body.id, body.name) for body in self._committees if body.kind in kinds]
+        self.body.set_options(options or [(None, _("Made on recording"))])
+        for field in self.assembly_fields:
+            field.setVisible(is_assembly)
+        self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)
+
+    def _check_date(self, day: date) -> tuple[str, str] | None:
+        return check_upcoming_date(day, self.today) if day != self.saved_date else None
+
+    def _today(self) -> date:
+        return self.today
+
+
+class MeetingEditor(RecordEditor):
+    """Edit a meeting and emit a ``SaveMeeting`` for the page to run."""
+
+    def __init__(self, drafts: FormDrafts, features: Collection[str], parent: QWidget | None = None) -> None:
+        self._detail: MeetingDetail | None = None
+        self._features = features
+        self._form = MeetingForm()
+        super().__init__(
+            self._form,
+            self._build_command,
+            title=_("New meeting"),
+            verb=_("Create the meeting"),
+            drafts=drafts,
+            draft_name="meeting:new",
+            parent=parent,
+        )
+
+    @property
+    def is_new(self) -> bool:
+        return self._detail is None
+
+    def open_new(self, committees: tuple[CommitteeRow, ...], today: date) -> None:
+        """Start the form for a new meeting, restoring the draft if there is one."""
+        self._detail = None
+        self._form.typical_agenda_checkbox.setProperty("offered", True)
+        self._form.typical_agenda_checkbox.setChecked(True)
+        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": 1, "starts": time(18, 30)}
+        self._open(values, committees, today, _("New meeting"), "meeting:new", _("Create the meeting"))
+
+    def open_existing(self, detail: MeetingDetail, committees: tuple[CommitteeRow, ...]) -> None:
+        """Fill the form with an existing meeting, restoring unsaved edits if there are any."""
+        self._detail = detail
+        self._form.typical_agenda_checkbox.setProperty("offered", False)
+        values = {key: getattr(detail, key) for key in self._form.fields}
+        self._open(values, committees, detail.today, _("Edit the meeting"), f"meeting:{detail.id}", _("Record"))
+
+    def _open(
+        self,
+        values: dict[str, Any],
+        committees: tuple[CommitteeRow, ...],
+        today: date,
+        title: str,
+        draft: str,
+        verb: str,
+    ) -> None:
+        self._form.saved_date = None if self._detail is None else self._detail.held_on
+        self._form.kind.set_options(list_meeting_kinds(self._features, kept=values["kind"]))
+        self._form.kind.set_value(values["kind"])
+        self._form.prepare(committees, today)
+        self.record.setText(verb)
+        self.begin(values, title=title, draft_name=draft)
+
+    def _build_command(self, values: dict[str, Any]) -> SaveMeeting:
+        form, is_assembly = self._form, values["kind"] in ASSEMBLIES
+        return SaveMeeting(
+            **{
+                key: value
+                for key, value in values.items()
+                if is_assembly or form.fields[key] not in form.assembly_fields
+            },
+            with_typical_agenda=form.typical_agenda_checkbox.isVisibleTo(form)
+            and form.typical_agenda_checkbox.isChecked(),
+            meeting_id=self._detail.id if self._detail else None,
+            version=self._detail.version if self._detail else None,
+        )
+
+
+class AgendaItemEditor(RecordEditor):
+    """Edit an agenda item and emit a ``SaveAgendaItem``.
+
+    The subject of a new item is guessed from its title until the user picks one.
+    """
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._meeting_id = 0
+        self._kind, self._is_secret = MeetingKind.ORDINARY, False
+        self._item: AgendaRow | None = None
+        self._guessed_subject = AgendaSubject.OTHER
+        form, title, self._text = FormWidget(), QLineEdit(), QPlainTextEdit()
+        self._subject, self._ballot = (
+            EnumField(AgendaSubject, get_choice_labels(AgendaSubject)),
+            EnumField(Ballot, BALLOT_LABELS),
+        )
+        self.standard_text_button = button(
+            _("Take the standard text"), "link", compact=True, on=self._insert_standard_text
+        )
+        self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
+        form.add("title", _("Title"), title, required=True)
+        form.add("subject", _("What it is about"), self._subject, help=_("Deadlines and rules follow it."))
+        form.add("presenter", _("Presented by"), QLineEdit())
+        form.add(
+            "ballot",
+            _("Decision"),
+            self._ballot,
+            help=_("The majority is that of the statutes, unless its resolution says another."),
+        )
+        form.add_widget(self._standard_text_row)
+        form.add("details", _("Text of the resolution or details"), self._text)
+        super().__init__(
+            form, self._build_command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent
+        )
+        title.textEdited.connect(self._guess_subject)
+        self._text.textChanged.connect(self._update_standard_text_button)
+        for field in (self._subject, self._ballot):
+            field.currentIndexChanged.connect(self._on_subject_changed)
+
+    def open_item(self, detail: MeetingDetail, item: AgendaRow | None) -> None:
+        """Fill the form with an agenda item, or start a new one if ``item`` is None."""
+        self._meeting_id, self._kind, self._item, self._guessed_subject = (
+            detail.id,
+            detail.kind,
+            item,
+            AgendaSubject.OTHER,
+        )
+        self._is_secret = detail.statutes.elections_are_secret
+        values = dict.fromkeys(self.form.fields) | {"ballot": Ballot.OPEN, "subject": AgendaSubject.OTHER}
+        if item is not None:
+            values = {key: getattr(item, key) for key in self.form.fields}
+        name = f"item:{item.id}" if item else f"item:new:{detail.id}"
+        self.begin(values, title=_("Edit the item") if item else _("New item"), draft_name=name)
+        self._update_standard_text_button()
+
+    def _guess_subject(self, title: str) -> None:
+        if self._item is None and self._subject.value() is self._guessed_subject:
+            before, self._guessed_subject = self._guessed_subject, guess_subject(title)
+            self._subject.set_value(self._guessed_subject)
+            if self._ballot.value() is self._get_default_ballot(before):
+                self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
+
+    def _get_default_ballot(self, subject: AgendaSubject) -> Ballot:
+        return get_default_ballot(subject, Ballot.OPEN, elections_are_secret=self._is_secret)
+
+    def _get_standard_text(self) -> str:
+        return (
+            ""
+            if self._ballot.value() is Ballot.NONE
+            else get_standard_resolution_text(self._subject.value(), self._kind)
+        )
+
+    def _on_subject_changed(self) -> None:
+        """Replace a standard text when the user changes the subject or ballot; keep a custom text."""
+        typed = self._text.toPlainText()
+        is_user_change = self._subject.hasFocus() or self._ballot.hasFocus()
+        if is_user_change and typed and not omit_standard_text(typed):
+            self._insert_standard_text()
+        self._update_standard_text_button()
+
+    def _update_standard_text_button(self) -> None:
+        self._standard_text_row.setVisible(bool(self._get_standard_text()) and not self._text.toPlainText().strip())
+        self.standard_text_button.setToolTip(self._get_standard_text())
+
+    def _insert_standard_text(self) -> None:
+        if self.standard_text_button.hasFocus():
+            self._text.setFocus()
+        self._text.setPlainText(self._get_standard_text())
+
+    def _build_command(self, values: dict[str, Any]) -> SaveAgendaItem:
+        return SaveAgendaItem(
+            **values,
+            meeting_id=self._meeting_id,
+            item_id=self._item.id if self._item else None,
+            version=self._item.version if self._item else None,
+        )
+
+
+class DocumentTitleEditor(RecordEditor):
+    """Emit a ``SaveDocument`` without a file, to announce an expected document or to rename one."""
+
+    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
+        self._meeting_id = 0
+        self._document: DocumentRow | None = None
+        form = FormWidget()
+        form.add(
+            "title",
+            _("Title of the document"),
+            QLineEdit(),
+            required=True,
+            help=_("Recorded as expected; attach its file when it is there."),
+        )
+        super().__init__(form, self._build_command, title=_("Document"), verb=_("Record"), drafts=drafts, parent=parent)
+
+    def open_document(self, meeting_id: int, document: DocumentRow | None) -> None:
+        """Fill the form with a document's title, or start a new document if ``document`` is None."""
+        self._meeting_id, self._document = meeting_id, document
+        name = f"document:{document.id}" if document else f"document:new:{meeting_id}"
+        self.begin(
+            {"title": document.title if document else ""},
+            title=_("Rename the document") if document else _("New document"),
+            draft_name=name,
+        )
+
+    def _build_command(self, values: dict[str, Any]) -> SaveDocument:
+        return SaveDocument(
+            meeting_id=self._meeting_id,
+            title=values["title"],
+            document_id=self._document.id if self._document else None,
+            version=self._document.version if self._document else None,
+        )
+
+
+_SIZE = QSize(520, 360)
+
+
+class SecondMeetingDialog(ModalDialog):
+    """Ask for the date and time of the second meeting. ``on_called`` receives the new meeting's id."""
+
+    def __init__(
+        self,
+        context: UiContext,
+        parent: QWidget,
+        detail: MeetingDetail,
+        call: SecondMeetingWindow,
+        on_called: Callable[[int], Any],
+    ) -> None:
+        super().__init__(parent, _("Call a second meeting"), detail.title, size=_SIZE)
+        self._context, self._app, self._detail, self._on_called = context, context.opened, detail, on_called
+        self.error_strip = ResultStrip("bad", "")
+        self.error_strip.hide()
+        self.form = FormWidget()
+        self.form.add(
+            "held_on",
+            _("Day"),
+            DateEdit(DateTense.COMING, today=lambda: detail.today),
+            6,
+            required=True,
+            check=lambda day: check_upcoming_date(day, detail.today),
+        )
+        self.form.add("starts", _("Start hour"), TimeEdit(), 6)
+        self.form.set_values({"held_on": max(call.earliest_on, detail.today), "starts": detail.starts})
+        self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
+        self.body.addWidget(label(format_second_meeting_dates(call), wrap=True))
+        self.body.addWidget(
+            label(
+                _("The agenda, the documents, the resolutions and the candidates are those of the first."),
+                "small",
+                wrap=True,
+            )
+        )
+        fill_layout(self.body, self.form, self.error_strip, None)
+        self.call = self.add_button(
+            _("Prepare the second meeting"), "primary", icon="calendar", on=self._submit, is_default=True
+        )
+        self.form.submitted.connect(self._submit)
+        held_on = self.form.fields["held_on"].control
+        assert isinstance(held_on, QLineEdit)
+        held_on.setFocus()
+
+    def _submit(self) -> None:
+        command = build_command_from_form(
+            self.form, lambda values: CallSecondMeeting(meeting_id=self._detail.id, **values), on_refused=self._on_error
+        )
+        if command is not None:
+            submit_form_command(
+                self._context,
+                self.form,
+                command,
+                self._app.planning.call_second_meeting,
+                on_done=self._on_done,
+                on_refused=self._on_error,
+                owner=self,
+            )
+
+    def _on_error(self, error: UserError) -> None:
+        self.error_strip.set_result("bad", str(error))
+        self.error_strip.show()
+
+    def _on_done(self, meeting_id: int) -> None:
+        self.accept()
+        self._on_called(meeting_id)

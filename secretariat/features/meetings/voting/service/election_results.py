@@ -1,0 +1,179 @@
+"""End an election and seat its winners, whether it was held in rounds or by one vote on a slate."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees import queries as committee_queries
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import MandateOrigin
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
+from secretariat.features.meetings.voting.service.vote_reset import (
+    ALREADY_COUNTED_MESSAGE,
+    VotesAlreadyCountedError,
+    has_cast_votes,
+)
+
+
+class CandidatePersonRequiredError(UserError):
+    """Raised when an elected candidate has no person to hold the seat."""
+
+
+class SeatNotAllowedError(UserError):
+    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
+
+
+def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
+    """Close each election of a meeting that had a round, since no round follows the meeting's closing."""
+    running = select(Election).where(Election.meeting_id == meeting.id, Election.is_closed.is_(False))
+    for election in unit.session.scalars(running.order_by(Election.id)).all():
+        if election_queries.load_rounds(unit.session, election.id):
+            end_election(unit, meeting, election)
+
+
+def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
+    """Close an election, create the winners' mandates from the meeting's date and return their ids."""
+    body = unit.get(Committee, election.body_id)
+    end = election_queries.compute_mandate_end(election, meeting, body)
+    mandate_ids = []
+    for candidate in filter(keeps_seat, election_queries.load_candidates(unit.session, election.id)):
+        _end_outgoing_mandates(unit, meeting, candidate, body)
+        _check_seat_allowed(unit, meeting, election, candidate, body)
+        mandate = Mandate(
+            body_id=body.id,
+            person_id=candidate.person_id,
+            organisation_id=candidate.organisation_id,
+            starts_on=meeting.held_on,
+            planned_end_on=end,
+            origin=MandateOrigin.ELECTED,
+            lot=election.lot,
+        )
+        candidate.mandate_id = unit.add(mandate).id
+        mandate_ids.append(candidate.mandate_id)
+    election.is_closed = True
+    return tuple(mandate_ids)
+
+
+def _end_outgoing_mandates(unit: WriteUnit, meeting: Meeting, candidate: Candidate, body: Committee) -> None:
+    for mandate in committee_queries.load_committee_mandates(unit.session, body.id):
+        if mandate.person_id == candidate.person_id and election_queries.is_outgoing(mandate, meeting.held_on):
+            mandate.ended_on = meeting.held_on
+
+
+def _check_seat_allowed(
+    unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate, body: Committee
+) -> None:
+    """Check that a winner is a person, has no overlapping mandate and respects the organisation's limit."""
+    if candidate.person_id is None:
+        raise CandidatePersonRequiredError(
+            N_("{name} is elected and a seat is held by a person: give the candidacy a person, or withdraw it."),
+            name=candidate.name,
+        )
+    if reason := election_queries.find_conflicting_mandates(unit.session, meeting, election).get(candidate.person_id):
+        raise SeatNotAllowedError(
+            N_("In “{body}”, {person} {reason}."),
+            body=body.name,
+            person=candidate.name,
+            reason=format_reasons((reason,)),
+        )
+    limit = association_queries.load_statutes_on(
+        unit.session, MeetingKind.BOARD, meeting.held_on
+    ).seats_per_organisation
+    if candidate.organisation_id is None or limit is None:
+        return
+    organisation_ids = election_queries.load_seated_organisation_ids(unit.session, election.body_id, meeting.held_on)
+    if organisation_ids.count(candidate.organisation_id) >= limit:
+        raise SeatNotAllowedError(
+            N_("{organisation} has all the seats it may have ({limit}): withdraw the candidacy of {person}."),
+            organisation=candidate.organisation or candidate.name,
+            limit=limit,
+            person=candidate.name,
+        )
+
+
+class InvalidSlateError(UserError):
+    """Raised when the candidates cannot be voted on as a slate or list."""
+
+
+def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Create, update or delete an election's resolution, so that it exists only for a slate vote.
+
+    Raises ``InvalidSlateError`` if a candidate of a list election has no list.
+    """
+    resolution = queries.find_slate_resolution(unit.session, election.id)
+    if election.kind is ElectionKind.LIST:
+        for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
+            if not candidate.list_name:
+                raise InvalidSlateError(N_("{name} stands on no list: say on which."), name=candidate.name)
+    if election.kind is not ElectionKind.TOGETHER:
+        if resolution is not None:
+            delete_slate_resolution(unit, resolution)
+        return
+    if resolution is None:
+        resolution = add_resolution(unit, meeting, election.agenda_item_id, election.title)
+        resolution.election_id = election.id
+        body = unit.get(Committee, election.body_id).name
+        resolution.text = _("The candidates for the seats of “{body}” are put to one vote, all together.", body=body)
+    resolution.title = election.title
+    if election.is_secret != (resolution.method is VoteProcedure.SECRET):
+        resolution.method = VoteProcedure.SECRET if election.is_secret else VoteProcedure.SHOW_OF_HANDS
+
+
+def delete_slate_resolution(unit: WriteUnit, resolution: Resolution) -> None:
+    """Delete the resolution of a slate vote. Raises ``VotesAlreadyCountedError`` if votes were cast."""
+    if has_cast_votes(unit, resolution.id):
+        raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
+    delete_resolution(unit, resolution)
+
+
+def check_slate(unit: WriteUnit, resolution: Resolution) -> None:
+    """Raise ``InvalidSlateError`` unless a slate has candidates, each with a person record and a seat."""
+    if resolution.election_id is None:
+        return
+    election = unit.get(Election, resolution.election_id)
+    candidates = [
+        candidate
+        for candidate in election_queries.load_candidates(unit.session, election.id)
+        if not candidate.withdrawn_at
+    ]
+    count = len(candidates)
+    for candidate in candidates:
+        if candidate.person_id is None:
+            raise InvalidSlateError(
+                N_("{name} is no person of the file, and could hold no seat: choose the candidate in the list."),
+                name=candidate.name,
+            )
+    if not count:
+        raise InvalidSlateError(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
+    if count > election.seats:
+        raise InvalidSlateError(
+            N_("There are more candidates ({count}) than seats ({seats}): correct the seats, or vote one by one."),
+            count=count,
+            seats=election.seats,
+        )
+
+
+def apply_slate_result(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:
+    """Grant all mandates if a slate was adopted, else switch the election to a vote on each candidate."""
+    if resolution.election_id is None:
+        return
+    election = unit.get(Election, resolution.election_id)
+    if resolution.state is not ResolutionState.ADOPTED:
+        election.kind = ElectionKind.APPROVAL
+        return
+    check_slate(unit, resolution)
+    for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
+        unit.get(Candidate, candidate.id).elected_in = 1
+    end_election(unit, meeting, election)
