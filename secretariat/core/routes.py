@@ -393,10 +393,6 @@ class LettersToPostRoute(MailRoute):
     """List the letters that are printed but not posted."""
 
 
-class NewsletterRoute(MailRoute):
-    """Open the weekly newsletter."""
-
-
 class TemplatesRoute(MailRoute):
     """List the letter templates."""
 

@@ -353,14 +353,6 @@ THEMES = (
     "Qualité",
     "Innovation",
 )
-TENDERS = (
-    ("CHU Sainte-Ondine : audit de sécurité", "sainte-ondine/audit", ("Cybersécurité", "Réseaux et télécoms")),
-    ("Haut-Estuaire : capteurs connectés", "haut-estuaire/capteurs", ("Objets connectés", "Science des données")),
-    ("Val d’Arvenne : site accessible", "val-d-arvenne/site", ("Accessibilité", "Développement web")),
-)
-GREETING = """Bonjour {{{{ first_name }}}},
-
-L’assemblée générale approche : pensez à rendre votre pouvoir avant le {day}."""
 CALEDONIAN_NAMES = {
     "Observatoire régional des usages et des métiers du numérique": "Observatoire calédonien des usages et des métiers du numérique",
     "Communauté de communes du Val d’Arvenne": "Syndicat intercommunal des Trois Baies",

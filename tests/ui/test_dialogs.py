@@ -17,7 +17,6 @@ from secretariat.core.routes import (
     MeetingStep,
     MembersImportRoute,
     NewCampaignRoute,
-    NewsletterRoute,
     StatutesRoute,
 )
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
@@ -63,6 +62,7 @@ from secretariat.features.member_directory.ui.timeline_entry_viewer import Timel
 from secretariat.features.member_directory.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog

@@ -69,7 +69,7 @@ import secretariat.ui
 import secretariat.ui.shell.help_and_about_dialogs
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.routes import CommitteesRoute, NewsletterRoute
+from secretariat.core.routes import CommitteesRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
@@ -151,6 +151,7 @@ from secretariat.features.members.models import Category, College, Contact, Cust
 from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.models import Tender
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.press.models import PressContact

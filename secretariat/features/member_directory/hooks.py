@@ -140,7 +140,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
         ),
         PaletteCommand(
             title=N_("Write to the members"),
-            keywords=N_("emails mails messages circular newsletter"),
+            keywords=N_("emails mails messages circular"),
             icon="mail",
             route=MessageListedMembersRoute(),
             is_common=True,

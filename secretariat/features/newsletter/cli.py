@@ -19,7 +19,7 @@ from secretariat.features.newsletter.service import NewsletterService
 def add_commands(commands: Any) -> None:
     """Register the ``letter`` subcommands under ``mail``."""
     mail = add_command_group(commands, "mail", _("what is written to people"))
-    letter = add_command_group(mail, "letter", _("the letter of the week"))
+    letter = add_command_group(mail, "letter", _("the newsletter"))
     show_parser = add_command(
         letter, "show", show_newsletter, _("what the letter says, and to how many"), has_json=True
     )

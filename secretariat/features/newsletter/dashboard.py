@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import (
-    NewsletterRoute,
-)
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.hookspecs.dashboard import (
     TodoItem,
@@ -24,7 +22,7 @@ def iter_newsletter_todos(letter: IssueDetail | None) -> Iterator[TodoItem]:
             urgency=Urgency.TODAY,
             icon="mail",
             tone="info",
-            title=_("The letter is ready"),
+            title=_("The newsletter is ready"),
             detail=readers,
             verb=_("Read again"),
             route=NewsletterRoute(),

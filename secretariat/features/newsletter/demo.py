@@ -9,7 +9,6 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import previous_working_day
 from secretariat.core.locale_formatting import format_day_month
-from secretariat.demo import sample_names
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -17,13 +16,22 @@ from secretariat.features.newsletter.commands import SaveTender, SetBlock
 from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id
 from secretariat.features.newsletter.service import NewsletterService
 
+_TENDERS = (
+    ("CHU Sainte-Ondine : audit de sécurité", "sainte-ondine/audit", ("Cybersécurité", "Réseaux et télécoms")),
+    ("Haut-Estuaire : capteurs connectés", "haut-estuaire/capteurs", ("Objets connectés", "Science des données")),
+    ("Val d’Arvenne : site accessible", "val-d-arvenne/site", ("Accessibilité", "Développement web")),
+)
+_GREETING = """Bonjour {{{{ first_name }}}},
+
+L’assemblée générale approche : pensez à rendre votre pouvoir avant le {day}."""
+
 
 def create_demo_tenders(app: Application, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
     """Create three calls for tenders, due in four weeks or more.
 
     Only domains in ``member_domains`` are used, because a small demo does not have all of them.
     """
-    for rank, (title, page, domains) in enumerate(sample_names.TENDERS, start=4):
+    for rank, (title, page, domains) in enumerate(_TENDERS, start=4):
         app.service(NewsletterService).save_tender(
             SaveTender(
                 title=profile.localize(title),
@@ -45,7 +53,7 @@ def send_last_newsletter(app: Application, today: date) -> None:
     original_clock, store.clock = store.clock, FixedClock(friday)
     try:
         due = compute_next_assembly_date(today) - timedelta(days=2)
-        greeting = sample_names.GREETING.format(day=format_day_month(due))
+        greeting = _GREETING.format(day=format_day_month(due))
         app.service(NewsletterService).set_block(
             SetBlock(week=week, block_id=standard_block_id(BlockKind.GREETING), text=greeting)
         )

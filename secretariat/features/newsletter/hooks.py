@@ -8,7 +8,6 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.routes import NewsletterRoute
 from secretariat.features.mail.hookspecs import (
     MAILING_KINDS,
     MAILING_TOPICS,
@@ -18,6 +17,7 @@ from secretariat.features.mail.hookspecs import (
     UnsubscribeHandler,
 )
 from secretariat.features.newsletter import FEATURE
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
@@ -142,7 +142,7 @@ CLI_COMMANDS.add(FEATURE, CliCommands(("mail",), _add_commands), order=55)
 @PALETTE_COMMANDS.implement(FEATURE, order=15)
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
-        PaletteCommand(title=N_("The letter"), keywords=N_("weekly newsletter"), icon="mail", route=NewsletterRoute())
+        PaletteCommand(title=N_("Newsletter"), keywords=N_("weekly newsletter"), icon="mail", route=NewsletterRoute())
     ]
 
 

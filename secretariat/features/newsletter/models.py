@@ -60,6 +60,6 @@ class Tender(Record):
 
 
 PERSONAL_DATA_SPECS = (
-    PersonalDataSpec(IssueBlock, N_("The letter"), file=IssueBlock.digest),
-    *ownerless_tables(N_("The letter"), Issue, Tender),
+    PersonalDataSpec(IssueBlock, N_("Newsletter"), file=IssueBlock.digest),
+    *ownerless_tables(N_("Newsletter"), Issue, Tender),
 )

@@ -20,9 +20,9 @@ REMINDER_WEEKDAY = 4
 class IssueState(TextChoices):
     """List the states of an issue. ``SENT`` is derived from the outbox."""
 
-    DRAFT = "draft", N_("The letter is ready")
-    SENT = "sent", N_("The letter has left")
-    SKIPPED = "skipped", N_("No letter this week")
+    DRAFT = "draft", N_("The newsletter is ready")
+    SENT = "sent", N_("The newsletter was sent")
+    SKIPPED = "skipped", N_("No newsletter this week")
 
 
 class BlockKind(TextChoices):

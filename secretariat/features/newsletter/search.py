@@ -9,10 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
-    NewsletterRoute,
-)
 from secretariat.features.newsletter.models import Tender
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.hookspecs.search import (
     SearchEntry,
     SearchEntrySource,

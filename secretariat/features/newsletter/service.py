@@ -77,8 +77,8 @@ class NewsletterLettersActions(LetterServiceBase):
             frame = self._load_letter_fields(unit, NEWSLETTER, recipients.values())
             return NewsletterLetters(
                 **frame | {"subject": issue.subject, "body": greeting, "enclosures": ()},
-                title=_("The letter"),
-                called=_("The letter, week {week}", week=issue.number),
+                title=_("Newsletter"),
+                called=_("Newsletter, week {week}", week=issue.number),
                 about_table=Issue.__tablename__,
                 stamp=queries.compute_issue_stamp(issue),
                 issue=issue,
@@ -360,13 +360,11 @@ def is_newsletter_opted_out(outgoing: PendingMessage) -> bool:
 
 
 def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
-    """Link a newsletter mailing to its issue when it enters the outbox. Other mailings are ignored.
+    """Link a newsletter mailing to its issue when it enters the outbox.
 
     Raises ``IssueSentError`` if the issue was already sent, and ``IssueChangedError`` if its announcements no longer
     match ``stamp``.
     """
-    if mailing.kind != NEWSLETTER.name:
-        return
     issue = get_or_create_issue(unit, date.fromisoformat(stamp.partition(" ")[0]))
     unit.session.refresh(issue, with_for_update=True)  # another workstation may be sending it
     check_issue_not_sent(unit, issue)

@@ -13,7 +13,7 @@ from secretariat.features.members.rules import Purpose
 
 NEWSLETTER = TemplateType(
     name="newsletter",
-    label=N_("The letter"),
+    label=N_("Newsletter"),
     fields=add_common_fields({"week": MergeField(label=N_("Number of the week"))}),
 )
 UNSUBSCRIBE_SUBJECTS = {Purpose.NEWSLETTER: N_("No more letters"), Purpose.TENDERS: N_("No more calls for tenders")}

@@ -17,7 +17,6 @@ from secretariat.core.routes import (
     LiveMeetingRoute,
     MeetingRoute,
     MeetingStep,
-    NewsletterRoute,
     SendDuesCallRoute,
     SendFormalNoticeRoute,
     SendRemindersRoute,
@@ -45,6 +44,7 @@ from secretariat.features.member_directory.dashboard import MemberFigures, compu
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.features.newsletter.dashboard import iter_newsletter_todos
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
 from secretariat.hookspecs.dashboard import MonthChart, TodoItem, TodoOwner, Urgency
@@ -383,5 +383,5 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
 def test_the_letter_of_the_week_is_to_be_read_again_before_it_leaves() -> None:
     letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
     (line,) = iter_newsletter_todos(letter)
-    assert (line.title, line.detail, line.verb) == ("La lettre est prête", "171 lecteurs", "Relire")
+    assert (line.title, line.detail, line.verb) == ("La lettre d’information est prête", "171 lecteurs", "Relire")
     assert line.route == NewsletterRoute()

@@ -288,7 +288,7 @@ def test_a_letter_leaves_once_unless_it_was_held_back(app: Application, clock: F
     mailing_id = send(app, letter.letters())
     issue = letter.issue()
     assert (issue.state, issue.mailing_id) == (IssueState.SENT, mailing_id)
-    assert app.outbox.mailing(mailing_id).title == "La lettre, semaine 22"
+    assert app.outbox.mailing(mailing_id).title == "Lettre d’information, semaine 22"
     with pytest.raises(IssueSentError, match="semaine 22"):
         send(app, letter.letters())
     with pytest.raises(IssueSentError):

@@ -25,7 +25,6 @@ from secretariat.core.routes import (
     LateDuesRoute,
     LiveMeetingRoute,
     NewCampaignRoute,
-    NewsletterRoute,
     PersonalDataRoute,
 )
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView, open_unlock_dialog
@@ -95,6 +94,7 @@ from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList

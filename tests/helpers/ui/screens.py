@@ -27,7 +27,6 @@ from secretariat.core.routes import (
     MembersRoute,
     MinuteBookRoute,
     NewDepositSlipRoute,
-    NewsletterRoute,
     PaymentsRoute,
     PersonalDataRoute,
     ProjectsRoute,
@@ -43,6 +42,7 @@ from secretariat.features.meetings.ui.statutes.questionnaire_dialog import Statu
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow

@@ -59,7 +59,7 @@ class MemberEditor(RecordEditor):
         parent: QWidget | None = None,
     ) -> None:
         self.data = data
-        self.member_form = MemberForm(data, names, extras=extras)
+        self.member_form = MemberForm(data, names, context.features, extras=extras)
         super().__init__(
             self.member_form,
             self._build_member_command,

@@ -12,7 +12,11 @@ from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, ROLE_LABELS, STATE_LABELS
-from secretariat.features.members.ui.shared.consent_history_and_dialog import ConsentHistoryWidget, open_consent_dialog
+from secretariat.features.members.ui.shared.consent_history_and_dialog import (
+    ConsentHistoryWidget,
+    list_unused_purposes,
+    open_consent_dialog,
+)
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
@@ -111,7 +115,9 @@ class ConsentsBox(_EditorSection):
     def __init__(self, page: BaseMembersPage, detail: MemberDetail, on_saved: Callable[[], None]) -> None:
         super().__init__(page, on_saved)
         self._detail = detail
-        self.box.addWidget(ConsentHistoryWidget(detail.consents, self._record_consent))
+        unused = list_unused_purposes(page.context.features)
+        consents = [consent for consent in detail.consents if consent.purpose not in unused]
+        self.box.addWidget(ConsentHistoryWidget(consents, self._record_consent, unused))
 
     def _record_consent(self, purpose: str, is_refused: bool) -> None:
         page, detail = self.page, self._detail

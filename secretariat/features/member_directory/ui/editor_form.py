@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -42,6 +42,7 @@ from secretariat.features.members.ui.shared.code_and_picker_fields import (
     build_headcount_edit,
     build_legal_form_field,
 )
+from secretariat.features.members.ui.shared.consent_history_and_dialog import list_unused_purposes
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
@@ -60,6 +61,7 @@ class MemberForm(FormWidget):
         self,
         data: MemberEditorData,
         names: Mapping[int, str],
+        features: Collection[str],
         *,
         extras: Mapping[str, QWidget] | None = None,
         parent: QWidget | None = None,
@@ -72,6 +74,7 @@ class MemberForm(FormWidget):
         """
         super().__init__(parent)
         self.data = data
+        self._unused_purposes = list_unused_purposes(features)
         self._extras, self._names = dict(extras or {}), names
         self._territory = data.setting.territory.value
         is_person = data.kind is PartyKind.PERSON
@@ -241,7 +244,10 @@ class MemberForm(FormWidget):
             self.add("notes", _("Notes"), QPlainTextEdit(), 12)
         self.add_section(_("Consents"))
         if self.data.is_new:
-            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.NEWSLETTER])), 12)
+            if Purpose.NEWSLETTER not in self._unused_purposes:
+                self.add(
+                    Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.NEWSLETTER])), 12
+                )
             self.add(
                 Purpose.PUBLICATION, _("Publication"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.PUBLICATION])), 12
             )

@@ -51,7 +51,7 @@ class NewsletterIssueHeader(QFrame):
 
     def show_issue(self, issue: IssueDetail) -> None:
         """Show the week number, readership and status of an issue."""
-        self._texts.set_texts(_("The letter, week {week}", week=issue.number), format_reader_counts(issue))
+        self._texts.set_texts(_("Newsletter, week {week}", week=issue.number), format_reader_counts(issue))
         text, tone, sign = {
             IssueState.DRAFT: (pgettext("letter", "Ready"), "ok", "done"),
             IssueState.SENT: (pgettext("letter", "Left"), "neutral", "done"),

@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_day_month
-from secretariat.core.routes import MemberRoute, NewsletterRoute
+from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.mail_merge import read_mail_attachment
@@ -35,6 +35,7 @@ from secretariat.features.mail.ui.shared.recipients import (
 )
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters
+from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, TenderRow
 from secretariat.features.newsletter.rules import STANDARD_BLOCKS, WITH_FILE, BlockKind, IssueState
 from secretariat.features.newsletter.service import NewsletterService
@@ -221,7 +222,7 @@ class NewsletterPage(BaseComposerPage):
             until = (
                 _("No date before {day}", day=format_day_month(issue.next_on)) if issue.next_on else _("No date yet")
             )
-            self.empty.set_texts(_("No letter this week") if is_skipped else until)
+            self.empty.set_texts(_("No newsletter this week") if is_skipped else until)
             actions = [button(_("Write anyway"), icon="edit", on=self._write_anyway)]
             if not is_skipped:
                 actions.append(button(_("Skip this week"), "primary", on=self._skip))
@@ -272,7 +273,9 @@ class NewsletterPage(BaseComposerPage):
         return {name: versions[name] for name in sorted(versions, key=_parse_tender_count, reverse=True)}
 
     def show_empty_state(self, _reader: ComposerRecipient | None) -> None:
-        self.message.set_empty_state(_("Nobody gets the letter yet"), _("Members get it unless they want it no more."))
+        self.message.set_empty_state(
+            _("Nobody gets the newsletter yet"), _("Members get it unless they want it no more.")
+        )
 
     def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
         """Return the reader to preview, preferably an e-mail recipient, since a paper page is slower to read."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +13,11 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import PersonalDataRoute, Route, WriteToMembersRoute
 from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
-from secretariat.features.members.ui.shared.consent_history_and_dialog import ConsentHistoryWidget, open_consent_dialog
+from secretariat.features.members.ui.shared.consent_history_and_dialog import (
+    ConsentHistoryWidget,
+    list_unused_purposes,
+    open_consent_dialog,
+)
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.features.privacy.text import format_retention
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
@@ -48,9 +52,12 @@ _MAX_CHARS = 160
 class PersonalDataSummary(QWidget):
     """Show a dossier. ``consent`` is called with (purpose, is_refused); None means read-only."""
 
-    def __init__(self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any]) -> None:
+    def __init__(
+        self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any], features: Collection[str]
+    ) -> None:
         super().__init__()
         self._consent, self._request = consent, request
+        self._unused_purposes = list_unused_purposes(features)
         self._box = column(spacing=10)
         self.setLayout(self._box)
         self._dossier: PersonalDataDossier | None = None
@@ -81,7 +88,7 @@ class PersonalDataSummary(QWidget):
                 self._box,
                 divider_line(),
                 SectionTitle(_("Consents")),
-                ConsentHistoryWidget(dossier.consents, self._consent),
+                ConsentHistoryWidget(dossier.consents, self._consent, self._unused_purposes),
             )
         first, *others = dossier.parts
         fill_layout(self._box, divider_line(), SectionTitle(first.title), _build_field_grid(first))
@@ -148,7 +155,9 @@ class PersonalDataBrowserSection(PrivacySection):
         self.search.list_focus_requested.connect(self.view.setFocus)
         self.back = button(_("All people"), "quiet", icon="back", compact=True, on=self.on_escape)
         fill_layout(self.head, self.search, self.back)
-        self.summary = PersonalDataSummary(None if self.is_read_only else self.note_consent, self._note_request)
+        self.summary = PersonalDataSummary(
+            None if self.is_read_only else self.note_consent, self._note_request, context.features
+        )
         self.body.add(self.about, (self.view, 1), (self.summary, 1))
         self.open = button(_("See all that is held"), "primary", on=self._open_current)
         self.list_foot = self.add_footer(None, self.open)

@@ -10,7 +10,6 @@ from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
-from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.shell.main_window import MainWindow
@@ -60,7 +59,7 @@ def test_a_model_is_changed_beside_a_page_and_nothing_is_sent(
         assert pages.isVisible()
         assert pages.page == (pages.page_count if name == "proxy" else 1)
         hands.press(last_key)
-        assert isinstance(opened.current_page(), MailPage)
+        assert isinstance(opened.current_page(), TemplateList)
     assert app.association.customised_template_names() == {name}
     assert app.association.template(name).count("Oh!") == 2, "what was typed before Échap was still there"
     assert app.outbox.mailings() == before
@@ -178,7 +177,7 @@ def test_tab_leads_from_the_subject_into_the_text_and_what_is_given_up_can_be_ta
     hands.type("Bonne annee")
     assert "Bonne annee" in editor.texts()[1]
     hands.click(editor.cancel)
-    assert isinstance(opened.current_page(), MailPage)
+    assert isinstance(opened.current_page(), TemplateList)
     hands.wait(600)
     hands.click(
         next(widget for widget in opened.overlay.notice.findChildren(QPushButton) if widget.text() == "Reprendre")

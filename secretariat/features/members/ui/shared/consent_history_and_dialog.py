@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from functools import partial
 from typing import Any
 
@@ -24,14 +24,25 @@ PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
 _OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
 
 
-class ConsentHistoryWidget(QWidget):
-    """Show the consent history of each purpose, with buttons that call ``on_record(purpose, is_refused)``."""
+def list_unused_purposes(features: Collection[str]) -> tuple[Purpose, ...]:
+    """List the purposes that only concern a feature that is switched off."""
+    return () if "newsletter" in features else _OPT_OUT_PURPOSES
 
-    def __init__(self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None) -> None:
+
+class ConsentHistoryWidget(QWidget):
+    """Show the consent history of each purpose, with buttons that call ``on_record(purpose, is_refused)``.
+
+    The ``unused`` purposes appear only if ``consents`` holds some of theirs.
+    """
+
+    def __init__(
+        self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None, unused: Collection[str]
+    ) -> None:
         super().__init__()
         box = column(spacing=8)
         self.setLayout(box)
-        for purpose in dict.fromkeys((*PURPOSES, *(consent.purpose for consent in consents))):
+        offered = [purpose for purpose in PURPOSES if purpose not in unused]
+        for purpose in dict.fromkeys((*offered, *(consent.purpose for consent in consents))):
             history = sorted(
                 (consent for consent in consents if consent.purpose == purpose),
                 key=lambda consent: consent.id,

@@ -1,0 +1,56 @@
+"""What « Courrier » and the member's form show of the features that are switched off."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from secretariat.core.registry import list_optional_features
+from secretariat.core.routes import MailingRoute, NewMemberRoute, TemplatesRoute
+from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.mail.ui.template_list import TemplateList
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+def switch_all_off(window: MainWindow) -> None:
+    for feature in list_optional_features():
+        window.context.opened.association.set_feature_enabled(feature.name, False)
+    settle(window)
+
+
+def list_template_groups(window: MainWindow) -> set[str]:
+    window.go_to(TemplatesRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, TemplateList)
+    return {row.used_for for row in page.model.rows}
+
+
+def test_the_templates_of_features_that_are_off_are_not_listed(opened: MainWindow) -> None:
+    assert {"Presse", "Chartes"} < list_template_groups(opened)
+    switch_all_off(opened)
+    assert list_template_groups(opened) == {"Réunions", "Cotisations", "Événements", "Adhérents"}
+
+
+def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(opened: MainWindow) -> None:
+    mailing = next(row for row in opened.context.opened.outbox.mailings() if row.about_table == "project")
+    switch_all_off(opened)
+    opened.go_to(MailingRoute(mailing.id))
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, MailPage)
+    assert (page.panel.title.text(), page.panel.family.text()) == (mailing.title, "Courrier")
+
+
+@pytest.mark.parametrize("is_enabled", [True, False])
+def test_a_new_member_is_asked_about_the_newsletter_only_if_it_is_on(opened: MainWindow, is_enabled: bool) -> None:
+    if not is_enabled:
+        switch_all_off(opened)
+    opened.go_to(NewMemberRoute())
+    settle(opened)
+    labels = {label.text() for label in opened.current_page().findChildren(QLabel)}
+    assert "Publication" in labels
+    assert ("Lettre d’information" in labels) is is_enabled
