@@ -42,6 +42,7 @@ from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.events.ui.duplicate_dialog import open_duplicate_dialog
 from secretariat.features.events.ui.editor import EventForm
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.registration_and_ticket_forms import (
@@ -131,7 +132,7 @@ from tests.helpers.ui.grants import grants
 from tests.helpers.ui.mail_page import SENDER, write_to
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
-from tests.helpers.ui.trainings import open_first_half_day
+from tests.helpers.ui.trainings import find_training, open_first_half_day
 from tests.helpers.ui.windows import find_settings, settle
 
 
@@ -201,6 +202,11 @@ def instalments(window: MainWindow) -> None:
     assert isinstance(page, DuesPage)
     menu = page.debts.build_row_menu(page.debts.list.table.current_row())
     next(action for action in menu.actions() if action.text() == "Échéancier…").trigger()
+
+
+def duplicate_a_training(window: MainWindow) -> None:
+    find_training(window)
+    window.current_page().repeat_record()
 
 
 def a_note(window: MainWindow) -> None:
@@ -445,6 +451,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, scale": [(ScaleView, in_scales)],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],
     "events": [(EventForm, lambda window: window.new_record())],
+    "events, copy": [(open_duplicate_dialog, duplicate_a_training)],
     "events, half-day": [(open_half_day_form, open_first_half_day)],
     "events, places": [
         (

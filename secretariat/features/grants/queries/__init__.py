@@ -43,11 +43,10 @@ from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.tasks.models import Task
+from secretariat.features.tasks.queries import IS_PLANNED
 
 IS_FUNDABLE = Task.party_id.is_(None) & (
-    Task.term.is_not(None)
-    | Task.objective_id.is_not(None)
-    | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id)))
+    IS_PLANNED | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id)))
 )
 """Selects the tasks that a grant may fund. A task about a member is left out, because it is erased with the member."""
 

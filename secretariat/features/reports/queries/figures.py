@@ -67,6 +67,7 @@ from secretariat.features.reports.text import (
     format_size_bracket,
 )
 from secretariat.features.tasks.models import Note, Task
+from secretariat.features.tasks.queries import IS_PLANNED
 from secretariat.features.tasks.rules import NoteKind
 
 _TREND_YEARS = 6
@@ -358,13 +359,14 @@ def count_actions(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
     """Yield the number of tasks with an objective or a term that were completed in a period."""
     zone = ZoneInfo(load_time_zone(context.session))
     since, until = (datetime.combine(day, time.min, zone) for day in (span.first_on, span.last_on + DAY))
-    query = select(Task.text, Task.id, Task.done_at).where(Task.objective_id.is_not(None) | Task.term.is_not(None))
+    query = select(Task.text, Task.id, Task.done_at).where(IS_PLANNED)
     query = query.where(~Task.is_dropped, Task.done_at >= since, Task.done_at < until).order_by(Task.done_at, Task.id)
     yield build_count_figure(
         "actions",
         (
             FigureSourceLine(text, SourceLineKind.ACTION, id_, done_at.astimezone(zone).date())
             for text, id_, done_at in context.session.execute(query)
+            if done_at
         ),
     )
 
