@@ -52,7 +52,7 @@ from secretariat.core.sandbox import SandboxProcess
 from secretariat.db.checksum import compute_checksum_in_worker
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordHeadcounts
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.grants.service import GrantsService

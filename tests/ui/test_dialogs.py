@@ -22,8 +22,8 @@ from secretariat.core.routes import (
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
+from secretariat.features.events.ui.detail_panel import open_badges, open_half_days
 from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
-from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute

@@ -29,8 +29,8 @@ import secretariat.features.dues.ui.due_and_payment_side_forms
 import secretariat.features.dues.ui.payment_batch
 import secretariat.features.dues.ui.scale_editor
 import secretariat.features.events.ui.editor
+import secretariat.features.events.ui.event_actions
 import secretariat.features.events.ui.event_settings
-import secretariat.features.events.ui.lifecycle_export_print_actions
 import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.grants.ui.forms
 import secretariat.features.mail.ui.outbox_actions
@@ -93,9 +93,8 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.events.commands import CreateEvent, DuplicateEvents, RegisterParticipant
-from secretariat.features.events.commands.half_days import SaveHalfDay
-from secretariat.features.events.commands.tickets_and_participant_import import (
+from secretariat.features.events.commands import CreateEvent, DuplicateEvents, RegisterParticipant, SaveHalfDay
+from secretariat.features.events.commands.tickets import (
     ImportParticipants,
     ParticipantFile,
     RecordTicketPayment,
@@ -845,7 +844,7 @@ ELSEWHERE = {
     secretariat.features.dues.ui.due_and_payment_side_forms: (
         "an amount and why: refused when the due is no longer the same"
     ),
-    secretariat.features.events.ui.lifecycle_export_print_actions: "steps, nothing typed",
+    secretariat.features.events.ui.event_actions: "steps, nothing typed",
     secretariat.ui.shell.help_and_about_dialogs: "the version of the program",
     secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.features.meetings.ui.meeting_actions: "steps, nothing typed",

@@ -20,7 +20,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.events.commands import BulkEvent, BulkRegistration
-from secretariat.features.events.pdf.name_badges import write_badges
+from secretariat.features.events.documents.badges import write_badges
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.service.registration_and_check_in import ParticipantAlreadyPresentError
 from secretariat.features.mobile_checkin.server import MobileCheckInServer

@@ -34,7 +34,7 @@ from secretariat.features.charters.rows import (
 )
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, organisation_name_key
 from secretariat.features.mail.models import Mailing
-from secretariat.features.tasks.task_mutations import load_writable_party
+from secretariat.features.tasks.mutations import load_writable_party
 from secretariat.hookspecs.member_directory import MemberDateField
 
 _FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")

@@ -13,10 +13,9 @@ from secretariat.core.routes import (
     EventRoute,
     EventsRoute,
 )
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rows.registration_balances import RegistrationBalanceRow
+from secretariat.features.events.rows import EventRow, RegistrationBalanceRow
 from secretariat.features.events.rules import EventMode, EventStatus
-from secretariat.features.events.rules.ticket_prices_and_balances import ZERO
+from secretariat.features.events.rules.tickets import ZERO
 from secretariat.hookspecs.dashboard import (
     KeyFigure,
     MonthChart,

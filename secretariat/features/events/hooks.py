@@ -90,28 +90,28 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 
 @PERIOD_DETAILS.implement(FEATURE)
 def _add_period_tickets(session: Session, accounts: PeriodAccounts) -> PeriodAccounts:
-    from secretariat.features.events.queries.registration_balances import load_period_ticket_payments
+    from secretariat.features.events.queries.tickets import load_period_ticket_payments
 
     return replace(accounts, tickets=load_period_ticket_payments(session, *accounts.span))
 
 
 @CLOSING_CHECKS.implement(FEATURE)
 def _find_closing_issues(session: Session, _history: MoneyHistory, accounts: PeriodAccounts) -> list[ClosingIssue]:
-    from secretariat.features.events.queries.ticket_prices_and_payments import find_ticket_issues
+    from secretariat.features.events.queries.tickets import find_ticket_issues
 
     return find_ticket_issues(session, *accounts.span)
 
 
 @UNPAID_TICKETS.implement(FEATURE)
 def _load_unpaid_tickets(session: Session) -> dict[int, list[UnpaidTicket]]:
-    from secretariat.features.events.queries.registration_balances import load_unpaid_tickets
+    from secretariat.features.events.queries.tickets import load_unpaid_tickets
 
     return load_unpaid_tickets(session)
 
 
 @UNBANKED_TICKET_CHEQUES.implement(FEATURE)
 def _load_unbanked_cheques(session: Session) -> list[Decimal]:
-    from secretariat.features.events.queries.registration_balances import load_unbanked_ticket_cheques
+    from secretariat.features.events.queries.tickets import load_unbanked_ticket_cheques
 
     return load_unbanked_ticket_cheques(session)
 
@@ -124,10 +124,9 @@ def _are_ticket_headers(headers: Sequence[str]) -> bool:
 
 
 def _add_commands(commands: Any) -> None:
-    from secretariat.features.events.cli import badges_and_certificates, events
+    from secretariat.features.events import cli
 
-    events.add_commands(commands)
-    badges_and_certificates.add_commands(commands)
+    cli.add_commands(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("events", "badges", "certificates"), _add_commands), order=30)
@@ -135,7 +134,7 @@ CLI_COMMANDS.add(FEATURE, CliCommands(("events", "badges", "certificates"), _add
 
 @DEMO_STEPS.implement(FEATURE, order=50)
 def _create_demo_events(demo: DemoContext) -> None:
-    from secretariat.features.events.demo.past_events import create_demo_events
+    from secretariat.features.events.demo import create_demo_events
 
     demo.events = create_demo_events(demo)
 

@@ -19,7 +19,7 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
-from secretariat.features.events.rules.ticket_prices_and_balances import RegistrationChannel
+from secretariat.features.events.rules.tickets import RegistrationChannel
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 

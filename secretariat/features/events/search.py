@@ -27,8 +27,8 @@ from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration
-from secretariat.features.events.queries.registration_balances import load_registration_balances
-from secretariat.features.events.rows.registration_balances import group_ticket_payments
+from secretariat.features.events.queries.tickets import load_registration_balances
+from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry

@@ -45,7 +45,7 @@ from secretariat.features.merge.queries import build_record_card
 from secretariat.features.merge.rows import Colleague, ContactAffiliation, DepartureImpact, Namesake
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.models import Task
-from secretariat.features.tasks.task_mutations import flag_tasks_of_deceased
+from secretariat.features.tasks.mutations import flag_tasks_of_deceased
 
 
 def load_departure_impact(

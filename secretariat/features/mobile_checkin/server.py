@@ -14,9 +14,10 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.rows import PromotedParticipant
 from secretariat.features.events.rules import EventState
-from secretariat.features.mobile_checkin.action_handler import PhoneActionHandler, PhoneActionResult
-from secretariat.features.mobile_checkin.json_request_parser import (
+from secretariat.features.mobile_checkin.phone_actions import (
     MalformedRequestError,
+    PhoneActionHandler,
+    PhoneActionResult,
     PhoneRequest,
     parse_phone_request,
 )

@@ -19,7 +19,7 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.events.documents import format_event_schedule, last_name_sort_key
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.mobile_checkin.json_request_parser import MAX_ACTIONS, MAX_TEXT_LENGTH
+from secretariat.features.mobile_checkin.phone_actions import MAX_ACTIONS, MAX_TEXT_LENGTH
 from secretariat.net.local_web_server import HttpResponse
 
 

@@ -12,7 +12,7 @@ from itertools import pairwise
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, get_language, ngettext
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
-from secretariat.features.events.rules.kind_keys_and_labels import PLURALS, format_kind_plural
+from secretariat.features.events.rules import PLURALS, format_kind_plural
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (
     ATTENDANCE_BRACKETS,

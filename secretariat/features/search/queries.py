@@ -24,8 +24,8 @@ from secretariat.features.dues.queries import load_member_dues
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.registration_balances import load_party_registration_balances
-from secretariat.features.events.rows.registration_balances import format_ticket_balance
+from secretariat.features.events.queries.tickets import load_party_registration_balances
+from secretariat.features.events.rows import format_ticket_balance
 from secretariat.features.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy

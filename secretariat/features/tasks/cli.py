@@ -122,8 +122,8 @@ def remove_task(context: CommandContext, arguments: Any) -> None:
 def add_note(context: CommandContext, arguments: Any) -> None:
     """Add a note to a member and create the tasks detected in its text."""
     from secretariat.features.tasks.commands import AddNote, SaveTask
+    from secretariat.features.tasks.rules import format_task_preview
     from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks
-    from secretariat.features.tasks.task_text import format_task_preview
 
     app, party_id = context.app, find_member_id(context.app, arguments.member)
     detected_tasks = (

@@ -42,21 +42,21 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @BEFORE_COMMIT.implement(FEATURE)
 def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.tasks.commit_hooks import flag_tasks_on_death
+    from secretariat.features.tasks.mutations import flag_tasks_on_death
 
     flag_tasks_on_death(unit)
 
 
 @NOTICES.implement(FEATURE, order=90)
 def _iter_notices(unit: WriteUnit) -> Iterator[str]:
-    from secretariat.features.tasks.commit_hooks import build_notes_notices
+    from secretariat.features.tasks.mutations import build_notes_notices
 
     yield from build_notes_notices(unit)
 
 
 @ADD_TASKS.implement(FEATURE)
 def _add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | None]]) -> None:
-    from secretariat.features.tasks.task_mutations import add_tasks
+    from secretariat.features.tasks.mutations import add_tasks
 
     add_tasks(unit, party_id, tasks)
 

@@ -27,7 +27,7 @@ from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPay
 from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets_and_participant_import import RecordTicketPayment
+from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.commands import ChangeState

@@ -15,8 +15,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.service import CommitteeInUseError
-from secretariat.features.events.commands import DuplicateEvents, RegisterParticipant
-from secretariat.features.events.commands.event_kinds import SaveEventKind
+from secretariat.features.events.commands import DuplicateEvents, RegisterParticipant, SaveEventKind
 from secretariat.features.events.models import EventOption, HalfDay
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState
 from secretariat.features.events.rules.repetition import (
@@ -26,8 +25,11 @@ from secretariat.features.events.rules.repetition import (
     list_series_dates,
     move_to_next_season,
 )
-from secretariat.features.events.service import EventHasRegistrationsError, InvalidEventTransitionError
-from secretariat.features.events.service.kinds_and_venues import EventKindInUseError
+from secretariat.features.events.service import (
+    EventHasRegistrationsError,
+    EventKindInUseError,
+    InvalidEventTransitionError,
+)
 from tests.helpers.season_sample import add_events, build_event
 from tests.helpers.tables import assert_undoable
 

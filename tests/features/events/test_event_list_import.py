@@ -12,7 +12,7 @@ from sqlalchemy import event as sql_event
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.participant_import.column_detection import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import (

@@ -15,16 +15,16 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets_and_participant_import import (
+from secretariat.features.events.commands.tickets import (
     EditRegistration,
     ImportParticipants,
     RenameReason,
     SetTicketTypes,
 )
 from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
-from secretariat.features.events.queries.registration_balances import load_period_ticket_payments
+from secretariat.features.events.queries.tickets import load_period_ticket_payments
 from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rules.ticket_prices_and_balances import TicketType
+from secretariat.features.events.rules.tickets import TicketType
 from secretariat.features.events.service.ticket_edits_and_payments import NoOverpaymentError
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay

@@ -19,9 +19,8 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.signed_qr_codes import CodeRejectedError
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.commands import EditEvent, PostponeEvent, RegisterParticipant
-from secretariat.features.events.commands.half_days import SaveHalfDay
-from secretariat.features.events.pdf.name_badges import Badge, EventBadges, write_badges
+from secretariat.features.events.commands import EditEvent, PostponeEvent, RegisterParticipant, SaveHalfDay
+from secretariat.features.events.documents.badges import Badge, EventBadges, write_badges
 from secretariat.features.events.rules import EventKind, RegistrationState
 from secretariat.features.events.rules.half_days import (
     HalfDayHours,

@@ -11,14 +11,11 @@ from hypothesis import strategies as st
 
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.rules.catering_counts import count_catering_requests
-from secretariat.features.events.rules.participant_import.directory_index import (
+from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.person_matching import (
     DirectoryIndex,
     IndexedFirm,
     IndexedPerson,
-)
-from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.features.events.rules.participant_import.person_matching import (
     ParticipantMatchReason,
     match_participants,
 )
@@ -28,9 +25,10 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.tickets import (
     TicketPaymentEntry,
     TicketType,
+    count_catering_requests,
     sum_ticket_payments,
 )
 

@@ -13,7 +13,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState, StaleReason

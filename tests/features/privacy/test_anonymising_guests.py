@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.events.commands.tickets_and_participant_import import EditRegistration, ImportParticipants
+from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from tests.helpers.services import dues_sample

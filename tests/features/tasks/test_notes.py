@@ -18,9 +18,9 @@ from secretariat.features.dues.commands import RecordDebtorNote, RecordPayment
 from secretariat.features.member_directory.rows import MemberTimelineTopic
 from secretariat.features.members.commands import AddContact, EditContact, EditMember, NewContact
 from secretariat.features.tasks.commands import AddNote, EditNote, SaveTask
+from secretariat.features.tasks.mutations import ArchivedPartyError
 from secretariat.features.tasks.rules import NoteKind
-from secretariat.features.tasks.service.party_attachments import FileAlreadyAttachedError
-from secretariat.features.tasks.task_mutations import ArchivedPartyError
+from secretariat.features.tasks.service import FileAlreadyAttachedError
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation

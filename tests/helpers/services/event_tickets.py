@@ -8,7 +8,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants, RecordTicketPayment
+from secretariat.features.events.commands.tickets import ImportParticipants, RecordTicketPayment
 from secretariat.features.events.rows import RegistrationRow
 from tests.helpers.services.tickets_sample import (
     prepare_workshop,

@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
+from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.column_detection import detect_participant_columns

@@ -42,8 +42,7 @@ from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.events.ui.duplicate_dialog import open_duplicate_dialog
-from secretariat.features.events.ui.editor import EventForm
+from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.registration_and_ticket_forms import (
     open_ticket_payment_form,

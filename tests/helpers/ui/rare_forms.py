@@ -22,7 +22,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_follow_up_form,
     build_refund_form,
 )
-from secretariat.features.events.commands.tickets_and_participant_import import RecordTicketPayment
+from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind

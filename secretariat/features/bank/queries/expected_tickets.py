@@ -14,9 +14,9 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.features.bank.rules.matching_types import ExpectedTicketPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
-from secretariat.features.events.queries.ticket_prices_and_payments import load_registration_payments
+from secretariat.features.events.queries.tickets import load_registration_payments
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.tickets import (
     CHECKIN_PAYMENT_METHODS,
     ZERO,
     TicketPaymentEntry,

@@ -34,8 +34,7 @@ from secretariat.features.dashboard.ui.cards import (
     UpcomingDatesCard,
     build_figure_grid,
 )
-from secretariat.features.tasks.ui.shared.task_list import edit_focused_task, open_task_editor
-from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
+from secretariat.features.tasks.ui.shared.task_list import TasksCard, edit_focused_task, open_task_editor
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES, TodoItem, UpcomingDate
 from secretariat.ui.actions import act
 from secretariat.ui.backup_status_text import format_backup_status, format_last_backup

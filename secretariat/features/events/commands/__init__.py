@@ -10,7 +10,8 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
-from secretariat.features.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
+from secretariat.features.events.rules.half_days import HalfDayHours
 from secretariat.features.events.rules.repetition import Frequency, list_series_dates
 
 
@@ -164,3 +165,42 @@ class BulkEvent:
     state: EventState = EventState.OPEN
     registrations: tuple[BulkRegistration, ...] = ()
     uid: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveEventKind:
+    """Add an event kind, or update the one with ``key``; a built-in kind keeps its family.
+
+    A kind that is not offered stays on its events but cannot be given to others. Raises ``ValidationError``.
+    """
+
+    name: str
+    family: EventGroup = EventGroup.GATHERING
+    is_offered: bool = True
+    key: str | None = None
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name", N_("Give the kind of event a name."))
+        check.parse_choice("family", EventGroup)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveHalfDay:
+    """Add a half-day to an event, or change the hours of the one that it ``replaces``. Raises ``ValidationError``."""
+
+    event_id: int
+    starts_on: date
+    starts: time
+    ends: time
+    replaces: HalfDayHours | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.ends <= self.starts:
+            check.add_error("ends", N_("The end comes before the start: check the dates and the hours."))
+        check.check_years()
+        check.finish()

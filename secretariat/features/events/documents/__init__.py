@@ -15,8 +15,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow
-from secretariat.features.events.rows.participant_sorting import last_name_sort_key
+from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules import OCCUPYING_STATES
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.pdf.attendance_sheet import MAX_SIGNING_COLUMNS, AttendanceSheetContent, AttendanceSheetRow

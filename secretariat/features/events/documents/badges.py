@@ -1,18 +1,170 @@
-"""Build the name badges of an event's participants."""
+"""Build the name badges of an event's participants, and write them on card sheets."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.progress import Progress
 from secretariat.core.signed_qr_codes import build_badge_code
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.events.documents import last_name_sort_key
-from secretariat.features.events.pdf.name_badges import Badge, EventBadges
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules import OCCUPYING_STATES
-from secretariat.features.members.membership_card_pdf import CardIssuer
+from secretariat.features.members.membership_card_pdf import CARD_PADDING, QR_SIDE, CardIssuer, fill_card_sheets
 from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.canvas import PdfCanvas
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet
+from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
+from secretariat.pdf.qr import QUIET_MODULES, qr_code
+from secretariat.pdf.styles import INK, INK_SOFT, PAGE_HEIGHT, PANEL, WHITE
+from secretariat.pdf.text_wrapping import fit_line, fit_lines
+from secretariat.pdf.writer import PdfWriter, create_pdf
+
+DEFAULT_BADGE_SHEET = "L7418"
+_FULL_HEIGHT = 55.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Badge:
+    """Hold one badge's content. ``token`` is the text of its QR code; a nameless badge is filled in by hand.
+
+    ``role`` is printed on the band, which has the association's colour if ``is_member``.
+    """
+
+    first_name: str = ""
+    last_name: str = ""
+    organisation: str = ""
+    role: str = ""
+    is_member: bool = False
+    token: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventBadges:
+    """Hold an event's badges with its title and formatted date."""
+
+    issuer: CardIssuer
+    title: str
+    day: str
+    badges: Sequence[Badge]
+
+
+def write_badges(
+    target: Target,
+    document: EventBadges,
+    *,
+    sheet: str = DEFAULT_BADGE_SHEET,
+    start_cell: int = 1,
+    offset_mm: tuple[float, float] = (0.0, 0.0),
+    outlines: bool = False,
+    progress: Progress | None = None,
+) -> int:
+    """Write a PDF with one badge per cell and return its page count.
+
+    Placement options and errors are those of ``write_cards``.
+    """
+    label_sheet = get_label_sheet(sheet)
+    check_label_placement(label_sheet, start_cell, offset_mm)
+    with create_pdf(target, title=_("Badges: {title}", title=document.title), author=document.issuer.name) as pdf:
+        return fill_card_sheets(
+            pdf,
+            label_sheet,
+            document.badges,
+            lambda: _BadgePainter(pdf, document, label_sheet).draw_badge,
+            start_cell=start_cell,
+            offset_mm=offset_mm,
+            outlines=outlines,
+            progress=progress,
+        )
+
+
+class _BadgePainter:
+    """Draw an event's badges. In a shorter cell everything shrinks except the QR code."""
+
+    def __init__(self, pdf: PdfWriter, document: EventBadges, sheet: LabelSheet) -> None:
+        self._accent = document.issuer.accent
+        self._wide, self._bottom = sheet.width - 2 * CARD_PADDING, sheet.height - CARD_PADDING
+        self._scale = min(1.0, (sheet.height - 2 * CARD_PADDING) / (_FULL_HEIGHT - 2 * CARD_PADDING))
+        issuer, canvas, scale = document.issuer, pdf.new_canvas(), self._scale
+        left = (
+            CARD_PADDING
+            + 2.0
+            + draw_emblem(
+                pdf,
+                canvas,
+                name=issuer.name,
+                logo=issuer.logo,
+                accent=issuer.accent,
+                x=CARD_PADDING,
+                y=CARD_PADDING,
+                side=7.0 * scale,
+            )
+        )
+        max_width = CARD_PADDING + self._wide - left
+        _draw_fitted_line(
+            canvas, left, CARD_PADDING + 2.8 * scale, document.title, Face.SEMIBOLD, 7.5 * scale, max_width
+        )
+        if issuer.is_demonstration:
+            draw_demonstration_tag(
+                canvas, x=CARD_PADDING + self._wide, y=CARD_PADDING + 4.2 * scale, size=4.0, align="right"
+            )
+            max_width -= 17.0
+        _draw_fitted_line(
+            canvas,
+            left,
+            CARD_PADDING + 6.2 * scale,
+            f"{issuer.name} · {document.day}",
+            Face.REGULAR,
+            6 * scale,
+            max_width,
+            INK_SOFT,
+        )
+        self._head = pdf.share(canvas)
+
+    def draw_badge(self, canvas: PdfCanvas, badge: Badge, x: float, y: float) -> None:
+        canvas.draw_shared(self._head, dx=x, dy=y, is_under=True)
+        if not badge.token:
+            return
+        left, bottom, scale = x + CARD_PADDING, y + self._bottom, self._scale
+        code, code_top = qr_code(badge.token), bottom - QR_SIDE
+        quiet = QR_SIDE / code.size * QUIET_MODULES
+        beside = self._wide - QR_SIDE - quiet
+        baseline = y + CARD_PADDING + 17.5 * scale
+        for text, face, size in ((badge.first_name, Face.BOLD, 26.0), (badge.last_name, Face.SEMIBOLD, 15.0)):
+            max_width = self._wide if baseline + size * scale * 0.08 < code_top - quiet else beside
+            _draw_fitted_line(canvas, left, baseline, text, face, size * scale, max_width)
+            baseline += 7.3 * scale
+        if badge.organisation:
+            lines = fit_lines(badge.organisation, Face.REGULAR, 10.0 * scale, 6.5 * scale, beside, 2)
+            canvas.tag(PARAGRAPH)
+            for rank, line in enumerate(lines.lines):
+                canvas.draw_spans(left, baseline + rank * lines.size * 0.42, line, size=lines.size, fill=INK_SOFT)
+        high = 5.5 * scale
+        canvas.draw_rect(left, bottom - high, beside, high, radius=1.2, fill=self._accent if badge.is_member else PANEL)
+        text_colour = WHITE if badge.is_member else INK
+        _draw_fitted_line(
+            canvas, left + 2.0, bottom - high * 0.32, badge.role, Face.SEMIBOLD, 8.0 * scale, beside - 4.0, text_colour
+        )
+        code_left = left + self._wide - QR_SIDE
+        canvas.tag(picture_mark(_("QR code of this badge"), code_left, PAGE_HEIGHT - bottom, QR_SIDE))
+        canvas.add_operators(code.operators(code_left, code_top, QR_SIDE, PAGE_HEIGHT), is_read=True)
+
+
+def _draw_fitted_line(
+    canvas: PdfCanvas, x: float, y: float, text: str, face: Face, size: float, max_width: float, fill: str = INK
+) -> None:
+    """Draw one line, shrunk and then condensed if it is too long, but never truncated."""
+    if text:
+        fitted = fit_line(text, face, tuple(size * share for share in (1.0, 0.9, 0.8, 0.7, 0.6)), max_width)
+        canvas.tag(PARAGRAPH)
+        canvas.draw_spans(x, y, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=fill)
 
 
 def list_badge_holders(detail: EventDetail) -> list[RegistrationRow]:

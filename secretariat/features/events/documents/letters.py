@@ -12,7 +12,7 @@ from secretariat.features.events.documents import format_event_dates, format_eve
 from secretariat.features.events.letter_templates import LINK
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules import EventState, RegistrationState
-from secretariat.features.events.rules.ticket_prices_and_balances import ZERO
+from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder

@@ -1,4 +1,4 @@
-"""Load events, registrations and their counts as rows."""
+"""Load events, their kinds and venues, registrations and their counts as rows."""
 
 from __future__ import annotations
 
@@ -15,33 +15,36 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import name_key, parse_search_terms, search_key
+from secretariat.core.text_normalization import name_key, normalize, parse_search_terms, search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
 from secretariat.features.events.models import CustomEventKind, Event, Registration
-from secretariat.features.events.queries.ticket_prices_and_payments import load_event_prices, load_registration_payments
+from secretariat.features.events.queries.tickets import load_event_prices, load_registration_payments
 from secretariat.features.events.rows import (
     AttendeeCount,
     EventDetail,
+    EventKindRow,
     EventRow,
     ParticipantSuggestion,
     RegistrationCounts,
     RegistrationRow,
+    VenueRow,
     YearCounts,
 )
 from secretariat.features.events.rules import (
+    DEFAULT_KIND_BY_GROUP,
     EXPECTED,
     NOT_COUNTED,
+    EventKind,
+    EventMode,
     EventState,
     RegistrationState,
+    build_kind_key,
     compute_event_status,
+    get_event_group,
     local_time_to_utc,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
-    ZERO,
-    compute_ticket_balance,
-    sum_ticket_payments,
-)
+from secretariat.features.events.rules.tickets import ZERO, compute_ticket_balance, sum_ticket_payments
 from secretariat.features.members.models import Contact, Membership, Party, PartyName
 from secretariat.features.members.rules import Gender, PartyKind, State, infer_gender
 
@@ -362,3 +365,62 @@ def _load_member_numbers(session: Session, event_id: int, on: date) -> dict[int 
         .order_by(Membership.id)
     )
     return {row.party_id: row.number for row in session.execute(query)}
+
+
+_VENUE_HISTORY = timedelta(days=3 * 365)
+
+
+def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
+    """Load all event kinds, offered or not: custom ones by name, then the built-in ones."""
+    used = select(Event.kind, Event.kind_id, func.count()).group_by(Event.kind, Event.kind_id)
+    counts = {build_kind_key(kind, kind_id): count for kind, kind_id, count in session.execute(used)}
+    records = session.scalars(select(CustomEventKind)).all()
+    renamed = {record.delivered: record for record in records}
+    custom = sorted(
+        (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
+    )
+    entries: list[tuple[EventKind, int | None, CustomEventKind | None]] = [
+        *((DEFAULT_KIND_BY_GROUP[record.family], record.id, record) for record in custom),
+        *((kind, None, renamed.get(kind)) for kind in EventKind),
+    ]
+    return tuple(
+        EventKindRow(
+            id=build_kind_key(kind, kind_id),
+            version=row.version if row else None,
+            position=0,
+            name=(row.name if row else "") or _(kind.label),
+            kind=kind,
+            kind_id=kind_id,
+            family=get_event_group(kind),
+            is_offered=row is None or row.is_offered,
+            used_count=counts.get(build_kind_key(kind, kind_id), 0),
+        )
+        for kind, kind_id, row in entries
+    )
+
+
+def load_venues(session: Session, *, now: datetime) -> tuple[VenueRow, ...]:
+    """Load the venues of future events and those of the last three years, most used first.
+
+    Spelling variants are merged.
+    """
+    query = select(Event.place, Event.address, Event.postcode, Event.city, Event.capacity, Event.mode).where(
+        Event.place != "",
+        Event.mode != EventMode.REMOTE,
+        Event.state != EventState.CANCELLED,
+        Event.starts_at >= now - _VENUE_HISTORY,
+    )
+    venues: dict[tuple[str, str], VenueRow] = {}
+    for name, address, postcode, city, capacity, mode in session.execute(query.order_by(Event.changed_at, Event.id)):
+        key = name_key(name), name_key(city)
+        venue = venues.get(key) or VenueRow(name=name, address="", postcode="", city=city, capacity=None, used_count=0)
+        seated = capacity if mode is EventMode.ON_SITE else None  # remote participants need no seat
+        venues[key] = replace(
+            venue,
+            name=name,
+            address=address or venue.address,
+            postcode=postcode or venue.postcode,
+            capacity=max(filter(None, (seated, venue.capacity)), default=None),
+            used_count=venue.used_count + 1,
+        )
+    return tuple(sorted(venues.values(), key=lambda venue: (-venue.used_count, normalize(venue.name))))

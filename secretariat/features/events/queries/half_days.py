@@ -10,8 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.events import queries
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rows.half_days import HalfDaysDetail
+from secretariat.features.events.rows import EventRow, HalfDaysDetail
 from secretariat.features.events.rules import OCCUPYING_STATES, EventKind, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, guess_half_days
 

@@ -16,19 +16,17 @@ from sqlalchemy.orm import Session
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
 from secretariat.features.events import queries
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.ticket_prices_and_payments import load_event_prices, load_price_categories
+from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules import RegistrationState, can_promote_waiting
 from secretariat.features.events.rules.participant_import.column_detection import detect_participant_columns
-from secretariat.features.events.rules.participant_import.directory_index import (
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import (
     DirectoryIndex,
     IndexedFirm,
     IndexedPerson,
-)
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import (
     ParticipantCandidate,
     ParticipantCandidateKind,
     ParticipantMatch,
@@ -45,7 +43,7 @@ from secretariat.features.events.rules.participant_import.text_parser import (
     parse_participant_text,
     parse_pasted_cells,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
     ParticipantPriceCategory,

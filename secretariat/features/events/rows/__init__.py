@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 
-from secretariat.core.text_normalization import search_key
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.text_normalization import normalize, search_key
 from secretariat.features.association.rules import Territory
 from secretariat.features.events.rules import (
     CHARGED_STATES,
@@ -18,13 +22,15 @@ from secretariat.features.events.rules import (
     RegistrationState,
     get_event_group,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.half_days import HalfDayHours
+from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
     RegistrationChannel,
     TicketPaymentEntry,
     TicketType,
 )
+from secretariat.features.members.rules.name_parsing import split_full_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -267,3 +273,116 @@ class EventCheckInResult:
     had_waited: bool = False
     version: int = 0
     left: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HalfDaysDetail:
+    """Hold the half-days of an event, in order, and the attendance at each.
+
+    The half-days are only a guess until ``is_recorded``. ``people`` are the registrations that have or had a place;
+    ``attended`` maps their ids to the half-days attended, in order.
+    """
+
+    event: EventRow
+    half_days: tuple[HalfDayHours, ...]
+    begun: tuple[HalfDayHours, ...]
+    is_recorded: bool
+    people: tuple[RegistrationRow, ...]
+    attended: Mapping[int, tuple[HalfDayHours, ...]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventKindRow:
+    """Hold an event kind, under the name that the association gave it.
+
+    ``id`` is the key from ``build_kind_key``; ``used_count`` is the number of events of this kind. ``kind_id`` is None
+    for a built-in kind, and ``version`` is None for a kind that was never edited.
+    """
+
+    id: str
+    version: int | None
+    position: int
+    name: str
+    kind: EventKind
+    kind_id: int | None
+    family: EventGroup
+    is_offered: bool
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VenueRow:
+    """Hold a venue, with the address from the latest event held there.
+
+    ``capacity`` is the largest capacity of its events, or None if none was limited; ``used_count`` is their number.
+    """
+
+    name: str
+    address: str
+    postcode: str
+    city: str
+    capacity: int | None
+    used_count: int
+
+
+def last_name_sort_key(row: RegistrationRow) -> tuple[str, str]:
+    """Return the key that sorts registrations by last name."""
+    is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
+    if row.sort_key or is_organisation:
+        return row.sort_key or normalize(row.name), row.search_key
+    name = split_full_name(row.name)
+    return normalize(f"{name.last_name} {name.first_name}"), row.search_key
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationBalanceRow:
+    """Hold a registration with its event, payments and balance.
+
+    ``payments`` counts each amount once. ``left`` is the amount still to pay, or to refund if negative.
+    """
+
+    id: int
+    name: str
+    organisation_name: str
+    party_ids: tuple[int, ...]
+    event_id: int
+    title: str
+    held_on: date
+    payments: tuple[TicketPaymentEntry, ...]
+    left: Decimal
+    currency: str
+
+
+def group_ticket_payments(
+    registrations: Iterable[RegistrationBalanceRow],
+) -> list[tuple[TicketPaymentEntry, list[RegistrationBalanceRow]]]:
+    """Sum ticket payments by event, payer, date and method, as the payer would remember them.
+
+    Refunds are summed separately. Returns (total payment, registrations covered) pairs.
+    """
+    groups: defaultdict[object, list[tuple[TicketPaymentEntry, RegistrationBalanceRow]]] = defaultdict(list)
+    for registration in registrations:
+        payer = registration.organisation_name or registration.id
+        for payment in registration.payments:
+            groups[registration.event_id, payer, payment.on, payment.method, payment.amount > 0].append(
+                (payment, registration)
+            )
+    return [
+        (
+            parts[0][0]._replace(amount=sum((payment.amount for payment, _registration in parts), ZERO)),
+            list({registration.id: registration for _payment, registration in parts}.values()),
+        )
+        for parts in groups.values()
+    ]
+
+
+def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
+    """Format the amount owed or to refund on a registration, naming the person and the event."""
+    values = {
+        "amount": format_money(abs(registration.left), registration.currency),
+        "name": registration.name,
+        "title": registration.title,
+    }
+    if registration.left > 0:
+        return _("{name} owes {amount} for “{title}”", **values)
+    return _("{amount} to give back to {name} for “{title}”", **values)

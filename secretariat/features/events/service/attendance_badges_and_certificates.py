@@ -12,21 +12,19 @@ from secretariat.core.progress import Progress
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.events import queries
-from secretariat.features.events.commands.half_days import SaveHalfDay
-from secretariat.features.events.documents.badges import build_badges
-from secretariat.features.events.documents.completion_certificates import build_completion_certificates
+from secretariat.features.events.commands import SaveHalfDay
+from secretariat.features.events.documents.badges import EventBadges, build_badges
+from secretariat.features.events.documents.certificates import build_completion_certificates, write_certificates
 from secretariat.features.events.models import HalfDay, HalfDayAttendance, Registration
-from secretariat.features.events.pdf.name_badges import EventBadges
-from secretariat.features.events.pdf.training_certificate import write_certificates
 from secretariat.features.events.queries.half_days import (
     load_half_day_attendances,
     load_half_days_detail,
     load_ids_to_check_in_again,
 )
-from secretariat.features.events.rows.half_days import HalfDaysDetail
+from secretariat.features.events.rows import HalfDaysDetail
 from secretariat.features.events.rules import EventState, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
-from secretariat.features.events.service.half_day_check_in import persist_half_days
+from secretariat.features.events.service.registration_and_check_in import persist_half_days
 
 _HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or removed meanwhile: look at the list again.")
 _OUTSIDE_EVENT_MESSAGE = N_("{day} is not a day of the event: change the half-day, or the dates of the event.")

@@ -17,7 +17,7 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.events import queries
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
+from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.queries.participant_import import (
     find_event_with_same_tickets,
@@ -28,11 +28,9 @@ from secretariat.features.events.rows.participant_import import ParticipantImpor
 from secretariat.features.events.rules import EventState, RegistrationState
 from secretariat.features.events.rules.participant_import.column_detection import (
     detect_participant_columns,
-    restore_first_data_row,
-)
-from secretariat.features.events.rules.participant_import.event_matching import (
     extract_event_hints,
     mentions_event_title,
+    restore_first_data_row,
     score_event_match,
 )
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import

@@ -16,14 +16,21 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.events import queries
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.ticket_prices_and_payments import (
+from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
+from secretariat.features.events.queries.half_days import (
+    find_checkin_half_day,
+    load_half_day_attendances,
+    load_half_days,
+    load_half_days_detail,
+)
+from secretariat.features.events.queries.tickets import (
     load_event_prices,
     load_registration_payments,
     load_registration_price_category,
 )
 from secretariat.features.events.rows import (
     EventCheckInResult,
+    HalfDaysDetail,
     PromotedParticipant,
     RegistrationResult,
     RegistrationRow,
@@ -35,14 +42,67 @@ from secretariat.features.events.rules import (
     can_promote_waiting,
     count_free_places,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
-    ZERO,
-    ParticipantPriceCategory,
-    sum_ticket_payments,
-)
-from secretariat.features.events.service.half_day_check_in import start_half_day_check_in
+from secretariat.features.events.rules.half_days import HalfDayHours
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, sum_ticket_payments
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Gender, infer_gender
+
+
+class HalfDayCheckIn:
+    """Mark attendance at the current half-day. Create it before changing any registration."""
+
+    def __init__(self, unit: WriteUnit, detail: HalfDaysDetail, hours: HalfDayHours, row: HalfDay) -> None:
+        self._unit, self._attended, self._hours, self._id = unit, detail.attended, hours, row.id
+
+    def has_attended(self, person: Registration) -> bool:
+        return self._hours in self._attended.get(person.id, ())
+
+    def has_attended_another(self, person: Registration) -> bool:
+        return any(hours != self._hours for hours in self._attended.get(person.id, ()))
+
+    def mark_present(self, person: Registration) -> None:
+        self._unit.add(HalfDayAttendance(registration_id=person.id, half_day_id=self._id))
+
+    def unmark_present(self, person: Registration) -> None:
+        """Delete the participant's attendance record for this half-day."""
+        for presence in (
+            self._unit.session.query(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id).all()
+        ):
+            self._unit.delete(presence)
+
+
+def start_half_day_check_in(unit: WriteUnit, event: Event, at: datetime | None = None) -> HalfDayCheckIn | None:
+    """Return the attendance recorder for the half-day current at ``at`` (default: now).
+
+    Returns None if the event has fewer than two half-days to sign for, or those of the day are over.
+    """
+    if (hours := find_checkin_half_day(unit.session, event, at or unit.now)) is None:
+        return None
+    detail, rows = persist_half_days(unit, event.id)
+    return HalfDayCheckIn(unit, detail, hours, rows[hours])
+
+
+def persist_half_days(unit: WriteUnit, event_id: int) -> tuple[HalfDaysDetail, dict[HalfDayHours, HalfDay]]:
+    """Lock an event and store its guessed half-days and implied attendance.
+
+    Attendance rows that no longer count are deleted. Returns the detail and the half-day records by hours.
+    """
+    unit.session.get(Event, event_id, with_for_update=True)
+    detail = load_half_days_detail(unit.session, event_id, now=unit.now)
+    rows = load_half_days(unit.session, event_id) or {
+        hours: unit.add(HalfDay(event_id=event_id, days_after=hours.day, starts=hours.starts, ends=hours.ends))
+        for hours in detail.half_days
+    }
+    missing = {(person, rows[hours].id) for person, attended in detail.attended.items() for hours in attended}
+    for presence in load_half_day_attendances(unit.session, event_id):
+        if (key := (presence.registration_id, presence.half_day_id)) in missing:
+            missing.remove(key)
+        else:
+            unit.delete(presence)
+    for registration_id, half_day_id in sorted(missing):
+        unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=half_day_id))
+    return detail, rows
+
 
 _SETTABLE_STATES = frozenset(
     {

@@ -16,16 +16,16 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import Association
 from secretariat.features.events import queries
-from secretariat.features.events.commands.tickets_and_participant_import import (
+from secretariat.features.events.commands.tickets import (
     EditRegistration,
     RecordTicketPayment,
     RenameReason,
     SetTicketTypes,
 )
 from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
-from secretariat.features.events.queries import registration_balances
+from secretariat.features.events.queries import tickets as ticket_queries
 from secretariat.features.events.queries.participant_import import load_directory_index
-from secretariat.features.events.queries.ticket_prices_and_payments import (
+from secretariat.features.events.queries.tickets import (
     late_pay_as_guests,
     load_event_prices,
     load_registration_price_category,
@@ -36,7 +36,7 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantCandidateKind,
     match_participants,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import ZERO, TicketPaymentEntry, sum_ticket_payments
+from secretariat.features.events.rules.tickets import ZERO, TicketPaymentEntry, sum_ticket_payments
 from secretariat.features.events.service.participant_import import ParticipantImportActions
 from secretariat.features.events.service.registration_and_check_in import (
     AlreadyRegisteredError,
@@ -56,7 +56,7 @@ class TicketsService(ParticipantImportActions):
     """Import participants, correct registrations, and manage tariffs, options and ticket payments."""
 
     late_pay_as_guests = query_method(late_pay_as_guests)
-    refunds_due = query_method(registration_balances.load_registrations_to_refund)
+    refunds_due = query_method(ticket_queries.load_registrations_to_refund)
 
     def edit_registration(self, command: EditRegistration) -> None:
         """Correct the holder and price of a registration; a changed name is matched again.

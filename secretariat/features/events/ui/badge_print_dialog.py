@@ -10,8 +10,12 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.features.events.documents.badges import list_badge_holders
-from secretariat.features.events.pdf.name_badges import DEFAULT_BADGE_SHEET, EventBadges, write_badges
+from secretariat.features.events.documents.badges import (
+    DEFAULT_BADGE_SHEET,
+    EventBadges,
+    list_badge_holders,
+    write_badges,
+)
 from secretariat.features.events.rows import EventDetail
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,

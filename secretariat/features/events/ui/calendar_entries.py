@@ -12,13 +12,12 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
-from secretariat.features.events.rows import EventDefaults, YearCounts
-from secretariat.features.events.rows.kinds_and_venues import EventKindRow, VenueRow
+from secretariat.features.events.rows import EventDefaults, EventKindRow, VenueRow, YearCounts
 from secretariat.features.events.rules import EventGroup
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES, EVENT_ORGANISERS, EventOrganiser
-from secretariat.features.events.ui.view_and_filter_toolbar import ALL_GROUPS
+from secretariat.features.events.ui.toolbar import ALL_GROUPS
 
 
 def group_entries_by_date(

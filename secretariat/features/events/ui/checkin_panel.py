@@ -15,7 +15,7 @@ from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules import EventState, EventStatus, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list

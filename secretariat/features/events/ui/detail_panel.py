@@ -13,12 +13,12 @@ from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
 from secretariat.features.events.rules import EventKind, EventStatus, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
-from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.page_base import Page
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -34,6 +34,26 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.file_drop_filter import FileDropFilter
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+
+
+def open_badges(parent: QWidget, context: UiContext, detail: EventDetail | None) -> None:
+    """Open the dialog that prints or saves an event's badges."""
+    from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
+
+    if detail is not None:
+        BadgesDialog(parent, context, detail).begin()
+
+
+def open_half_days(widget: QWidget, detail: EventDetail | None) -> None:
+    """Open an event's half-day attendance dialog over the page that contains ``widget``."""
+    from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
+
+    page: QWidget | None = widget
+    while page is not None and not isinstance(page, Page):
+        page = page.parentWidget()
+    if page is not None and detail is not None:
+        HalfDaysDialog(page, detail.row.id).open()
+
 
 WIDTH = 392
 _COMPACT_HEIGHT = 510  # below this height, venue, prices and counts leave no space for three participants

@@ -1,42 +1,100 @@
-"""Show the form that creates or edits an event: local hours, venue, capacity and prices."""
+"""Show the form that creates, edits or repeats an event, and the dialog that duplicates events."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtCore import QEvent, QObject, QSize, Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.routes import EventSettingsRoute
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.date_warnings import check_upcoming_date
-from secretariat.features.events.commands import CreateEvent, EditEvent
-from secretariat.features.events.rows import EventDefaults, EventDetail, EventRow
-from secretariat.features.events.rows.kinds_and_venues import EventKindRow
-from secretariat.features.events.rules import EventKind, EventMode, repetition
-from secretariat.features.events.rules.kind_keys_and_labels import build_kind_key
-from secretariat.features.events.rules.repetition import Frequency
+from secretariat.features.events.commands import CreateEvent, DuplicateEvents, EditEvent
+from secretariat.features.events.rows import EventDefaults, EventDetail, EventKindRow, EventRow, VenueRow
+from secretariat.features.events.rules import EventKind, EventMode, build_kind_key, repetition
+from secretariat.features.events.rules.repetition import WEEK, Frequency, move_to_date, move_to_next_season
 from secretariat.features.events.ui.calendar_entries import YearCalendar
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS
-from secretariat.features.events.ui.venue_autofill import VenueAutofill
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, column, label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class VenueAutofill(QObject):
+    """Fill the venue fields that are empty or were filled automatically, never typed ones."""
+
+    def __init__(self, form: FormWidget) -> None:
+        super().__init__(form)
+        self._form = form
+        self._venues: tuple[VenueRow, ...] = ()
+        self._autofilled: dict[str, str] = {}
+        self._field("place").textEdited.connect(self._on_venue_changed)
+
+    def set_venues(self, venues: Sequence[VenueRow]) -> None:
+        """Set the venues to suggest, most used first. Call it after the form is filled."""
+        place_field = self._field("place")
+        if tuple(venues) != self._venues:
+            self._venues = tuple(venues)
+            completer = make_completer(
+                [*dict.fromkeys(venue.name for venue in venues)], place_field, place_field.accessibleName()
+            )
+            place_field.setCompleter(completer)  # the field deletes its previous completer
+            completer.activated[str].connect(self._on_venue_changed)  # type: ignore[index]
+        self._autofilled = _get_field_values(self._find_venue(place_field.text()))
+
+    def _field(self, key: str) -> QLineEdit:
+        control = self._form.fields[key].control
+        assert isinstance(control, QLineEdit)
+        return control
+
+    def _find_venue(self, name: str) -> VenueRow | None:
+        """Return the venue with this name, preferring the one in the form's town."""
+        town = name_key(self._field("city").text())
+        named = [venue for venue in self._venues if name_key(venue.name) == name_key(name)]
+        return next((venue for venue in named if name_key(venue.city) == town), next(iter(named), None))
+
+    def _on_venue_changed(self, name: str) -> None:
+        venue = self._find_venue(name)
+        if venue is None:
+            return
+        values = _get_field_values(venue)
+        for key, text in values.items():
+            if self._field(key).text() in ("", self._autofilled.get(key)):
+                self._field(key).setText(text)
+        self._autofilled = values
+        self._form.validate("place")
+        self._form.changed.emit("place")
+
+
+def _get_field_values(venue: VenueRow | None) -> dict[str, str]:
+    if venue is None:
+        return {}
+    return {
+        "address": venue.address,
+        "postcode": venue.postcode,
+        "city": venue.city,
+        "capacity": str(venue.capacity or ""),
+    }
+
 
 WIDTH = 640
 _DEFAULT_START, _DEFAULT_DURATION = time(9), timedelta(minutes=90)
@@ -319,3 +377,52 @@ def _build_end_before_start_error() -> tuple[str, str]:
 
 def _check_price(amount: Decimal) -> tuple[str, str] | None:
     return ("error", _("A price cannot be negative.")) if amount < 0 else None
+
+
+def open_duplicate_dialog(
+    page: Page, entries: Sequence[EventCalendarEntry], defaults: EventDefaults, on_created: Callable[[int], None]
+) -> FormDialog:
+    """Ask when to copy events, given in time order; ``on_created`` receives the id of the first copy."""
+    form, summary, events = FormWidget(), DatesSummary(), page.context.opened.events
+    days, is_single = [entry.starts_at.date() for entry in entries], len(entries) == 1
+    created_ids: list[int] = []
+    if is_single:
+        form.add("title", _("Title"), QLineEdit(), required=True)
+    choices = [("date", _("On another date")), ("season", _("In the next season"))]
+    form.add("when", _("Copy the events"), ComboField(choices), 7)
+    day_title = _("Date") if is_single else _("Date of the first copy")
+    day_field = form.add("day", day_title, DateEdit(DateTense.COMING, today=lambda: defaults.today), 5)
+    form.add_widget(summary)
+
+    def list_dates() -> list[date]:
+        if form.value("when") == "season":
+            return move_to_next_season([(entry.title, entry.starts_at.date()) for entry in entries])
+        return move_to_date(days, form.value("day")) if form.value("day") else []
+
+    def show_dates() -> None:
+        day_field.setVisible(form.value("when") == "date")
+        summary.show_dates(list_dates(), defaults)
+
+    def build_command(values: dict[str, Any]) -> DuplicateEvents:
+        if not (dates := list_dates()):
+            raise ValidationError({"day": UserError(N_("This field is required: fill it in."))})
+        copies = zip((entry.record_id for entry in entries), dates, strict=True)
+        return DuplicateEvents(copies=tuple(copies), title=values.get("title", ""))
+
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Duplicate the event") if is_single else _("Duplicate {count} events", count=len(entries)),
+        subtitle=_("Registrations and the video link are not copied."),
+        verb=_("Duplicate"),
+        make=build_command,
+        send=lambda command: created_ids.extend(events.duplicate_events(command)),
+        then=lambda: on_created(created_ids[0]),
+        size=QSize(600, 360),
+        draft_name=f"event:duplicate:{entries[0].record_id}:{len(entries)}",
+    )
+    next_same_weekday = days[0] + WEEK * (max(days[-1] - days[0], defaults.today - days[0]) // WEEK + 1)
+    dialog.begin({"title": entries[0].title, "when": "date" if is_single else "season", "day": next_same_weekday})
+    form.changed.connect(show_dates)
+    show_dates()
+    return dialog

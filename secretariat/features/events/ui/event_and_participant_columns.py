@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rows.participant_sorting import last_name_sort_key
+from secretariat.features.events.rows import RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry

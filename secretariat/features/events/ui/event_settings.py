@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.events.commands.event_kinds import SaveEventKind
-from secretariat.features.events.rows.kinds_and_venues import EventKindRow
+from secretariat.features.events.commands import SaveEventKind
+from secretariat.features.events.rows import EventKindRow
 from secretariat.features.events.rules import EventGroup
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.context import UiContext

@@ -7,19 +7,23 @@ from datetime import time
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QModelIndex, QPoint, QSize, Qt
+from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPen
+from PySide6.QtWidgets import QHeaderView, QStyledItemDelegate, QStyleOptionViewItem, QTableView
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.core.progress import Progress
-from secretariat.features.events.commands.half_days import SaveHalfDay
-from secretariat.features.events.documents.completion_certificates import format_total_duration
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rows.half_days import HalfDaysDetail
-from secretariat.features.events.rules import EventGroup
+from secretariat.features.events.commands import SaveHalfDay
+from secretariat.features.events.documents import last_name_sort_key
+from secretariat.features.events.documents.certificates import format_total_duration
+from secretariat.features.events.rows import HalfDaysDetail, RegistrationRow
+from secretariat.features.events.rules import EventGroup, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
-from secretariat.features.events.ui.attendance_grid import PresenceGrid
+from secretariat.features.events.ui.shared import event_text
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -32,6 +36,211 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+Index = QModelIndex | QPersistentModelIndex
+_ROLE, _ELIDE = Qt.ItemDataRole, Qt.TextElideMode.ElideRight
+_MIN_ORGANISATION_WIDTH = 60  # pixels that an organisation needs beside a name
+_NAME_WIDTH, _TOTAL_WIDTH, _HALF_DAY_WIDTH, _ROW_HEIGHT = 190, 72, 112, 34
+
+
+class PresenceModel(QAbstractTableModel):
+    """Expose attendance per person and half-day.
+
+    Row 0 represents everybody not marked absent. Column 0 represents all started half-days; column 1 shows the time
+    attended.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.detail: HalfDaysDetail | None = None
+        self.people: list[RegistrationRow] = []
+
+    def set_detail(self, detail: HalfDaysDetail) -> None:
+        """Reset the model with new attendance data."""
+        self.beginResetModel()
+        self.detail, self.people = detail, sorted(detail.people, key=last_name_sort_key)
+        self.endResetModel()
+
+    def get_person(self, index: Index) -> RegistrationRow | None:
+        """Return the registration in a cell's row, or None for the first row."""
+        return self.people[index.row() - 1] if index.row() > 0 else None
+
+    def get_half_day(self, index: Index) -> HalfDayHours | None:
+        """Return the half-day in a cell's column, or None for the first two columns."""
+        return self.detail.half_days[index.column() - 2] if self.detail and index.column() > 1 else None
+
+    def get_cell_scope(self, index: Index) -> tuple[list[int], tuple[HalfDayHours, ...]]:
+        """Return the registration ids and the half-days that a cell represents."""
+        assert self.detail is not None
+        person, hours = self.get_person(index), self.get_half_day(index)
+        people = (
+            [person]
+            if person
+            else [registration for registration in self.people if registration.state is not RegistrationState.ABSENT]
+        )
+        return [registration.id for registration in people], (hours,) if hours else self.detail.begun
+
+    def is_ticked(self, index: Index) -> bool:
+        """Return whether all the people of a cell attended all its half-days."""
+        assert self.detail is not None
+        (people, half_days), attended = self.get_cell_scope(index), self.detail.attended
+        return bool(people and half_days) and all(
+            hours in attended[registration_id] for registration_id in people for hours in half_days
+        )
+
+    def _format_everybody_label(self) -> str:
+        is_whole = all(registration.state is not RegistrationState.ABSENT for registration in self.people)
+        return _("Everybody") if is_whole else _("All but the absent")
+
+    def rowCount(self, parent: Index = QModelIndex()) -> int:
+        return 0 if parent.isValid() or self.detail is None else len(self.people) + 1
+
+    def columnCount(self, parent: Index = QModelIndex()) -> int:
+        return 0 if parent.isValid() or self.detail is None else len(self.detail.half_days) + 2
+
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = _ROLE.DisplayRole) -> Any:
+        """Return a column's title: name, duration, or the date and hours of a half-day."""
+        if role == _ROLE.TextAlignmentRole and not section:
+            return Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+        if role != _ROLE.DisplayRole or orientation != Qt.Orientation.Horizontal or self.detail is None:
+            return None
+        if section < 2:
+            return pgettext("half-day", "Length") if section else _("Name")
+        hours = self.detail.half_days[section - 2]
+        day = hours.compute_date(self.detail.event.starts_on)
+        return f"{format_weekday(day)} {format_short_day_month(day)}\n{format_time_range(hours.starts, hours.ends)}"
+
+    def data(self, index: Index, role: int = _ROLE.DisplayRole) -> Any:
+        """Return a cell's name, attended duration, attendance tick, tooltip or accessible text."""
+        if self.detail is None or not index.isValid():
+            return None
+        person = self.get_person(index)
+        name = person.name if person else self._format_everybody_label()
+        if index.column() == 1:
+            attended = self.detail.attended[person.id] if person else self.detail.half_days
+            text = format_total_duration(attended) if attended else ""
+            if person and person.state is RegistrationState.ABSENT:
+                text = event_text.format_registration_state(person, True)
+            return text if role == _ROLE.DisplayRole else None
+        if role == _ROLE.CheckStateRole:
+            return Qt.CheckState.Checked if self.is_ticked(index) else Qt.CheckState.Unchecked
+        if role == _ROLE.AccessibleTextRole:
+            return f"{name}, {self.headerData(index.column(), Qt.Orientation.Horizontal)}" if index.column() else name
+        if role == _ROLE.ToolTipRole and person and not index.column():
+            return " · ".join(filter(None, (name, person.organisation_name)))
+        return name if role == _ROLE.DisplayRole and not index.column() else None
+
+
+class _PresenceDelegate(QStyledItemDelegate):
+    """Draw the check boxes and the focus ring of the current cell."""
+
+    def __init__(self, grid: PresenceGrid) -> None:
+        super().__init__(grid)
+        self._grid = grid
+
+    def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
+        grid, look, cell = self._grid, theme.current(), QRect(option.rect)
+        model, current = grid.presences, grid.currentIndex()
+        painter.save()
+        background = "selected" if index.row() == current.row() else "surface" if index.row() else "window"
+        painter.fillRect(cell, look.color(background))
+        painter.fillRect(cell.left(), cell.bottom(), cell.width(), 1, look.color("border"))
+        if index.column() != 1 and model.detail is not None:
+            tick = badge_and_gauge_painting.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
+            half = round(tick.deviceIndependentSize().width() / 2)
+            painter.setOpacity(1.0 if set(model.get_cell_scope(index)[1]) & set(model.detail.begun) else 0.35)
+            middle = cell.center() if index.column() else QPoint(cell.left() + 18, cell.center().y())
+            painter.drawPixmap(middle - QPoint(half, half), tick)
+            painter.setOpacity(1.0)
+        text_rect = cell.adjusted(4 if index.column() else 36, 0, -4, 0)
+        painter.setFont(look.font("body" if index.row() else "bodyb"))
+        painter.setPen(look.color("text2" if index.column() else "text"))
+        text = painter.fontMetrics().elidedText(index.data() or "", _ELIDE, text_rect.width())
+        side = Qt.AlignmentFlag.AlignHCenter if index.column() else Qt.AlignmentFlag.AlignLeft
+        painter.drawText(text_rect, side | Qt.AlignmentFlag.AlignVCenter, text)
+        if not index.column() and (person := model.get_person(index)):
+            text_rect.setLeft(text_rect.left() + painter.fontMetrics().horizontalAdvance(text) + 10)
+            if text_rect.width() > _MIN_ORGANISATION_WIDTH:
+                painter.setPen(look.color("text2"))
+                text = painter.fontMetrics().elidedText(person.organisation_name, _ELIDE, text_rect.width())
+                painter.drawText(text_rect, Qt.AlignmentFlag.AlignVCenter, text)
+        if index == current:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.setPen(QPen(look.color("focus" if grid.hasFocus() else "border_strong"), 2))
+            painter.drawRoundedRect(cell.adjusted(1, 1, -1, -2), 4, 4)
+        painter.restore()
+
+
+class PresenceGrid(QTableView):
+    """Show the attendance grid.
+
+    ``toggled`` carries the cell that was ticked by click or Space; ``moved`` signals a new current cell.
+    """
+
+    toggled = Signal(QModelIndex)
+    moved = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.presences = PresenceModel()
+        self._last_click_x = 0.0
+        self.setModel(self.presences)
+        self.setItemDelegate(_PresenceDelegate(self))
+        self.setAccessibleName(_("Who attended which half-day"))
+        self.setSelectionMode(QTableView.SelectionMode.NoSelection)
+        self.setHorizontalScrollMode(QTableView.ScrollMode.ScrollPerPixel)
+        self.setTabKeyNavigation(False)
+        self.setShowGrid(False)
+        self.verticalHeader().hide()
+        self.verticalHeader().setDefaultSectionSize(theme.current().px(_ROW_HEIGHT))
+        self.horizontalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
+        self.horizontalHeader().setFixedHeight(theme.current().px(44))
+        self.horizontalHeader().sectionPressed.connect(
+            lambda section: self.setCurrentIndex(self.presences.index(0, section))
+        )
+        self.clicked.connect(self._on_clicked)
+
+    def show_detail(self, detail: HalfDaysDetail) -> None:
+        """Show new attendance data, keeping the current cell and the scroll position."""
+        model, current = self.presences, self.currentIndex()
+        row, column = (current.row(), current.column()) if current.isValid() else (0, 2)
+        scrolled = [(bar, bar.value()) for bar in (self.verticalScrollBar(), self.horizontalScrollBar())]
+        model.set_detail(detail)
+        self.setCurrentIndex(model.index(min(row, model.rowCount() - 1), min(column, model.columnCount() - 1)))
+        self.updateGeometries()
+        for bar, value in scrolled:
+            bar.setValue(value)
+
+    def updateGeometries(self) -> None:
+        """Give the name column the width that the other columns leave."""
+        px, count = theme.current().px, self.horizontalHeader().count()
+        others = [px(_TOTAL_WIDTH), *[px(_HALF_DAY_WIDTH)] * (count - 2)]
+        for section, width in enumerate((max(px(_NAME_WIDTH), self.viewport().width() - sum(others)), *others)[:count]):
+            self.setColumnWidth(section, width)
+        super().updateGeometries()
+
+    def currentChanged(self, current: Index, previous: Index) -> None:
+        """Repaint the grid and emit `moved`."""
+        super().currentChanged(current, previous)
+        self.viewport().update()
+        self.moved.emit()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Emit `toggled` for the current cell on Space."""
+        if event.key() != Qt.Key.Key_Space:
+            super().keyPressEvent(event)
+        elif not event.isAutoRepeat() and self.currentIndex().isValid():
+            self.toggled.emit(self.currentIndex())
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Remember the horizontal position of the click."""
+        self._last_click_x = event.position().x()
+        super().mouseReleaseEvent(event)
+
+    def _on_clicked(self, index: QModelIndex) -> None:
+        """Toggle a clicked check box; a click on a name or duration only selects the person."""
+        if index.column() > 1 or (not index.column() and self._last_click_x < self.columnViewportPosition(0) + 34):
+            self.toggled.emit(index)
 
 
 class HalfDaysDialog(ModalDialog):

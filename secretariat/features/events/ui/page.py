@@ -5,44 +5,68 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from functools import cached_property
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.routes import EventRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.events.commands import CreateEvent, EditEvent
+from secretariat.features.events.rows import EventDetail, PromotedParticipant
+from secretariat.features.events.ui import detail_panel as panel_module
+from secretariat.features.events.ui import editor as editor_module
 from secretariat.features.events.ui.calendar_entries import (
     YearCalendar,
     filter_entries_by_group,
     find_next_event,
+    get_entry_heading,
     get_filter_group,
     load_year_calendar,
 )
+from secretariat.features.events.ui.detail_panel import EventPanel
+from secretariat.features.events.ui.editor import EventEditor, open_duplicate_dialog
+from secretariat.features.events.ui.event_actions import EventActions
 from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
-from secretariat.features.events.ui.lifecycle_export_print_actions import EventActions
+from secretariat.features.events.ui.month_view import EventViewSwitcher, MonthView
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
-from secretariat.features.events.ui.side_panel_switching import EventsPageBase
-from secretariat.features.events.ui.view_and_filter_toolbar import ALL_GROUPS, EventsBar
+from secretariat.features.events.ui.toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import column, make_stack
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 
 _CALENDAR, _LIST = "events", "event_list"  # the keys of the sub-tabs
 
 
-class EventsPage(EventsPageBase, ScanHandler):
+class EventsPage(Page, ScanHandler):
     """Show the events page; all reads and writes go through the application."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        super().__init__(context, parent)
+        super().__init__(parent)
+        self.context = context
+        self._app = context.opened
+        self._loaded: YearCalendar | None = None
+        self._selected_event_id: int | None = None
+        self._event_to_reveal: int | None = None
+        self._should_focus_check_in = False
+        self._registration_to_focus: int | None = None
+        self.month = MonthView(self.context.today())
+        self.views = EventViewSwitcher(self.month, lambda entry: get_entry_heading(entry, self._today))
+        self.panel = EventPanel(context)
+        self._detail_query = LiveQuery(self, context)
+        self._right = make_stack(self.panel)
+        self._split = ListPanelSplitter(self.views, self._right)
         self.subtab = _CALENDAR
         self.bar = EventsBar()
         self.list, self.model = self.views.list, self.views.model
@@ -295,6 +319,98 @@ class EventsPage(EventsPageBase, ScanHandler):
         if entry is not None and entry.is_event and entry.record_id != self._selected_event_id:
             self._choose(entry.record_id)
 
+    @property
+    def _today(self) -> date:
+        return self._loaded.defaults.today if self._loaded is not None else self.context.today()
+
+    def _reveal_event(self, event_id: int) -> None:
+        """Show one event in its month."""
+        self._event_to_reveal = event_id
+        self._choose(event_id)
+
+    def _choose(self, event_id: int) -> None:
+        self._selected_event_id = event_id
+        self.month.set_chosen(f"event:{event_id}")
+        self._load_detail(event_id)
+
+    def _load_detail(self, event_id: int) -> None:
+        self._detail_query.set_query(
+            lambda app: app.events.detail(event_id), self._show_detail, on_refused=self._on_event_gone
+        )
+
+    def _show_detail(self, detail: EventDetail) -> None:
+        if detail.row.id != self._selected_event_id:
+            return
+        self.panel.set_detail(detail)
+        if self._right.isHidden() or self._right.currentWidget() is self.panel:
+            self._show_right(self.panel)
+        if self._event_to_reveal == detail.row.id:
+            self.month.set_day(detail.row.starts_on)
+            self._event_to_reveal = None
+        if self._should_focus_check_in:
+            self._should_focus_check_in = False
+            self.panel.check_in.focus_registration(self._registration_to_focus)
+            self._registration_to_focus = None
+
+    def _on_event_gone(self, _error: UserError) -> None:
+        self._close_panel()
+
+    def _show_right(self, widget: QWidget) -> None:
+        # Only the page shown decides how narrow the panel may be.
+        (self._right.currentWidget() or widget).setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        widget.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self._right.setCurrentWidget(widget)
+        self.views.set_compact_columns(widget is not self.panel)
+        self._split.show_panel(panel_module.WIDTH if widget is self.panel else editor_module.WIDTH)
+
+    def _close_panel(self) -> None:
+        self._selected_event_id = None
+        self._detail_query.clear()
+        self.month.set_chosen("")
+        self._split.hide_panel()
+        self.views.focus_target.setFocus()
+
+    # The editor
+
+    @cached_property
+    def editor(self) -> EventEditor:
+        """Return the event editor, creating it on first use."""
+        editor = EventEditor(self.context)
+        editor.closed.connect(self._leave_editor)
+        editor.recorded.connect(self._save_event)
+        self._right.addWidget(editor)
+        return editor
+
+    def _create_on(self, day: date, body_id: int | None = None) -> None:
+        if self._loaded is not None:
+            self.editor.open_new(self._loaded, day, body_id)
+            self._show_right(self.editor)
+            self.editor.form.focus("title")
+
+    def _leave_editor(self) -> None:
+        if self._selected_event_id is not None and self.panel.detail is not None:
+            self._show_right(self.panel)
+        else:
+            self.views.set_compact_columns(False)
+            self._split.hide_panel()
+        self.views.focus_target.setFocus()
+
+    def _save_event(self, command: CreateEvent | EditEvent) -> None:
+        app = self._app
+
+        def write(command: CreateEvent | EditEvent) -> tuple[int, tuple[PromotedParticipant, ...]]:
+            if isinstance(command, CreateEvent):
+                return app.events.create_event(command), ()
+            return command.event_id, app.events.edit_event(command)
+
+        self.editor.execute_command(self.context, command, write, self._on_event_saved)
+
+    def _on_event_saved(self, result: tuple[int, tuple[PromotedParticipant, ...]]) -> None:
+        event_id, promoted = result
+        self._reveal_event(event_id)
+        self.editor.close_after_save()
+        self.panel.check_in.controller.show_promoted(promoted)
+
     # Actions
 
     def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
@@ -309,8 +425,6 @@ class EventsPage(EventsPageBase, ScanHandler):
         return selected or ([] if self._selected_event_id is None else [self._selected_event_id])
 
     def _repeat(self, event_ids: Sequence[int]) -> None:
-        from secretariat.features.events.ui.duplicate_dialog import open_duplicate_dialog
-
         if self._loaded is None:
             return
         entries = [entry for entry in self._loaded.entries if entry.is_event and entry.record_id in event_ids]

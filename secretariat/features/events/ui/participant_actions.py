@@ -11,12 +11,91 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import OCCUPYING_STATES, EventState
+from secretariat.features.events.rules import OCCUPYING_STATES, EventState, EventStatus
+from secretariat.features.events.rules.tickets import (
+    count_catering_requests,
+    find_form_answer,
+    is_affirmative_answer,
+    list_form_questions,
+)
+from secretariat.features.events.ui.event_and_participant_columns import sort_participants
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.list_export import ExportableList
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.table_column import TableColumn
+
+
+def _get_answer(question: str, row: RegistrationRow) -> str:
+    return find_form_answer(question, dict(row.options))
+
+
+def _build_question_column(question: str) -> TableColumn:
+    return TableColumn(key=f"asked:{question}", title=lambda: question, text=partial(_get_answer, question), width=160)
+
+
+def build_participant_list(detail: EventDetail) -> ExportableList:
+    """Build the re-importable table of participants, with prices, payments and form answers."""
+    form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
+    is_over = detail.row.status is EventStatus.HELD
+    money = (
+        TableColumn(key="tariff", title=lambda: _("Tariff")),
+        TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
+        TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.left),
+    )
+    columns = (
+        TableColumn(key="name", title=lambda: _("Name")),
+        TableColumn(key="organisation_name", title=lambda: _("Organisation")),
+        TableColumn(key="member_number", title=lambda: _("Member number")),
+        TableColumn(key="email", title=lambda: _("E-mail")),
+        TableColumn(key="price", title=lambda: _("Price to pay"), value=lambda row: row.price),
+        *(money if any(row.price or row.paid or row.tariff for row in detail.registrations) else ()),
+        *map(_build_question_column, form_questions),
+        TableColumn(key="note", title=lambda: _("Notes")),
+        TableColumn(
+            key="state", title=lambda: _("State"), text=lambda row: event_text.format_registration_state(row, is_over)
+        ),
+        TableColumn(key="channel", title=lambda: _("Registered through"), text=_format_channel),
+    )
+    return ExportableList(title=detail.row.title, columns=columns, rows=sort_participants(detail.registrations))
+
+
+def _format_channel(row: RegistrationRow) -> str:
+    return _("At the door") if row.is_walk_in else _(row.channel.label)
+
+
+def build_caterer_list(detail: EventDetail) -> ExportableList:
+    """Build the caterer's list: head count, totals per request, and the people with requests.
+
+    Addresses, prices and other answers are left out.
+    """
+    coming = [row for row in detail.registrations if row.state in OCCUPYING_STATES]
+    requests = count_catering_requests(detail.ticket_types, [dict(row.options) for row in coming])
+    count = ngettext("{count} person expected", "{count} people expected", len(coming))
+    waiting = detail.row.counts.waiting
+    waiting_text = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting) if waiting else ""
+    totals = (
+        event_text.format_answer(
+            (question, ", ".join(f"{answer} × {times}" for answer, times in answers) or _("nobody"))
+        )
+        for question, answers in requests.items()
+    )
+    when = " · ".join(
+        filter(None, (event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place))
+    )
+    requesters = [
+        row for row in coming if any(is_affirmative_answer(_get_answer(question, row)) for question in requests)
+    ]
+    return ExportableList(
+        title=_("For the caterer: {title}", title=detail.row.title),
+        notes=(event_text.format_answer((_("Event"), when)), " · ".join(filter(None, (count, waiting_text))), *totals),
+        columns=(TableColumn(key="name", title=lambda: _("Name"), width=200), *map(_build_question_column, requests)),
+        rows=sorted(requesters or coming, key=lambda row: row.sort_key or row.search_key),
+    )
+
 
 PARTICIPANT_FILE_SUFFIXES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
 ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
@@ -122,13 +201,13 @@ class ParticipantActions(QObject):
             self.open_import(detail, chosen)
 
     def _export(self, detail: EventDetail) -> None:
-        from secretariat.features.events.ui.participant_export import build_participant_list
+        from secretariat.features.events.ui.participant_actions import build_participant_list
         from secretariat.ui.list_export import export_list_to_file
 
         export_list_to_file(self._context, self._owner, build_participant_list(detail))
 
     def _print_for_caterer(self, detail: EventDetail) -> None:
-        from secretariat.features.events.ui.participant_export import build_caterer_list
+        from secretariat.features.events.ui.participant_actions import build_caterer_list
         from secretariat.ui.list_export import preview_list_print
 
         preview_list_print(self._context, self._owner, build_caterer_list(detail))

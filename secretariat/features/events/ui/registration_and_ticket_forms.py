@@ -17,20 +17,21 @@ from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.events.commands.tickets_and_participant_import import (
+from secretariat.features.events.commands.tickets import (
     EditRegistration,
     RecordTicketPayment,
     RenameReason,
     SetTicketTypes,
 )
 from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules.catering_counts import find_form_answer, list_form_questions
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.tickets import (
     CHECKIN_PAYMENT_METHODS,
     YES,
     ZERO,
     TicketType,
+    find_form_answer,
     is_affirmative_answer,
+    list_form_questions,
 )
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page

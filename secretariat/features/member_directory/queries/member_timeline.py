@@ -35,8 +35,8 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.events.queries.registration_balances import load_party_registration_balances
-from secretariat.features.events.rows.registration_balances import group_ticket_payments
+from secretariat.features.events.queries.tickets import load_party_registration_balances
+from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting

@@ -6,13 +6,12 @@ from collections.abc import Callable
 from datetime import date
 
 from secretariat.core.i18n import _
-from secretariat.features.tasks.rules import ParsedTask
+from secretariat.features.tasks.rules import ParsedTask, format_task_preview
 from secretariat.features.tasks.rules.task_extraction_from_notes import (
     MAX_TASKS_PER_NOTE,
     TASK_SCAN_LENGTH,
     extract_tasks,
 )
-from secretariat.features.tasks.task_text import format_task_preview
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

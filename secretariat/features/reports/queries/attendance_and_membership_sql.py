@@ -17,9 +17,14 @@ from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_association, load_time_zone
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.kinds_and_venues import load_event_kinds
-from secretariat.features.events.rules import NOT_COUNTED, EventState, RegistrationState, local_time_to_utc
-from secretariat.features.events.rules.kind_keys_and_labels import build_kind_key
+from secretariat.features.events.queries import load_event_kinds
+from secretariat.features.events.rules import (
+    NOT_COUNTED,
+    EventState,
+    RegistrationState,
+    build_kind_key,
+    local_time_to_utc,
+)
 from secretariat.features.members.models import Consent, Membership, MembershipState, Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import ENDED, Purpose, State

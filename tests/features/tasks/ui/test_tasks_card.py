@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.core.routes import AllTasksRoute, NewTaskRoute
-from secretariat.features.tasks.ui.shared.tasks_card import TasksCard
+from secretariat.features.tasks.ui.shared.task_list import TasksCard
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.windows import settle

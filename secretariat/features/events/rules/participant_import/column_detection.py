@@ -1,9 +1,10 @@
-"""Detect the role of each column of a participant list from its header or its cells."""
+"""Detect the role of each column of a participant list, and the event that a ticket file is for."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.text_normalization import split_words
@@ -197,3 +198,39 @@ def _guess_role_from_cells(cells: Sequence[str]) -> ParticipantColumn | None:
         if sum(map(fits, cells)) * 2 > len(cells):
             return role
     return None
+
+
+_MIN_WORD_LENGTH = 3
+_DATE_SCORE = 2  # a matching date counts as this many title words
+
+
+def extract_event_hints(file_name: str, table: ParsedTable, roles: Sequence[ParticipantColumn]) -> str:
+    """Return the words that may identify a file's event: file name, table title and event columns."""
+    event_columns = [
+        index
+        for index, role in enumerate(roles)
+        if role is ParticipantColumn.EVENT or normalize_list_header(table.headers[index]) == "event start date"
+    ]
+    cells = [table.first_filled[index].cells[index] for index in event_columns if index in table.first_filled]
+    return " ".join(split_words(" ".join((file_name, table.title, *cells))))
+
+
+def score_event_match(hints: str, title: str, day: date) -> int:
+    """Count the significant words of an event's title found in ``hints``, plus two for its date."""
+    shared = _get_significant_words(title) & set(hints.split())
+    return len(shared) + _DATE_SCORE * any(
+        day.strftime(date_format) in hints for date_format in ("%Y %m %d", "%d %m %Y", "%Y%m%d")
+    )
+
+
+def mentions_event_title(hints: str, title: str) -> bool:
+    """Return whether ``hints`` contains more than half of the title's significant words.
+
+    A date alone is not enough, because it may be the export date.
+    """
+    title_words = _get_significant_words(title)
+    return 2 * len(title_words & set(hints.split())) > len(title_words)
+
+
+def _get_significant_words(title: str) -> set[str]:
+    return {word for word in split_words(title) if len(word) >= _MIN_WORD_LENGTH}

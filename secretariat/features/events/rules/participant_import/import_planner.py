@@ -13,7 +13,6 @@ from decimal import Decimal
 from secretariat.core.text_normalization import NamesakeGroups
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import EXPECTED, OCCUPYING_STATES, RegistrationState
-from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.participant_line import (
     ParticipantLine,
     TicketOrderState,
@@ -24,6 +23,7 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantCandidateKind,
     ParticipantMatch,
     ParticipantMatchReason,
+    may_be_same_firm,
 )
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
@@ -34,11 +34,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
     PlannedRegistration,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
-    ZERO,
-    ParticipantPriceCategory,
-    RegistrationChannel,
-)
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, RegistrationChannel
 
 _CANCELLED = RegistrationState.CANCELLED
 _COMING = EXPECTED | {RegistrationState.WAITING}

@@ -16,7 +16,7 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantMatch,
     ParticipantMatchReason,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import (
+from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
     ParticipantPriceCategory,

@@ -26,7 +26,7 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     is_summary_label,
     parse_email_or_note,
 )
-from secretariat.features.events.rules.ticket_prices_and_balances import ZERO, EventPrices, is_affirmative_answer
+from secretariat.features.events.rules.tickets import ZERO, EventPrices, is_affirmative_answer
 from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
 from secretariat.formats.statements.date_and_amount_parsing import (
     DAY_FIRST,

@@ -17,9 +17,15 @@ from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.tasks.commands import EditNote, EditObjective, SaveTask
 from secretariat.features.tasks.rows import ObjectiveRow, PartyNoteRow, TaskRow
-from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, ParsedTask, TaskState, TaskTerm, find_colleague
+from secretariat.features.tasks.rules import (
+    EDITABLE_NOTE_KINDS,
+    ParsedTask,
+    TaskState,
+    TaskTerm,
+    find_colleague,
+    format_task_preview,
+)
 from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
-from secretariat.features.tasks.task_text import format_task_preview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page

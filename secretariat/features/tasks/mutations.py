@@ -1,20 +1,22 @@
-"""Add and update the tasks of a party inside a unit of work."""
+"""Add and update tasks inside a unit of work, and react to the changes of members."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import is_named_in
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import resolve_merged_party_id
+from secretariat.features.members.rules import State
 from secretariat.features.tasks.commands import SaveTask
-from secretariat.features.tasks.models import Task
+from secretariat.features.tasks.models import Note, PartyFile, Task
 
 
 class ArchivedPartyError(UserError):
@@ -59,3 +61,27 @@ def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
 
 def _add_task(unit: WriteUnit, command: SaveTask) -> None:
     unit.save(Task, None, command, author=unit.actor)
+
+
+def flag_tasks_on_death(unit: WriteUnit) -> None:
+    """Flag the open tasks of every member whose membership this unit of work marks as deceased."""
+    for id_, (before, after) in unit.find_changed_rows(Membership, "state").items() if unit.kind == "do" else ():
+        if before and after["state"] == State.DECEASED:
+            from secretariat.features.tasks.mutations import flag_tasks_of_deceased
+
+            flag_tasks_of_deceased(unit, unit.get(Membership, id_).party_id)
+
+
+def build_notes_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice counting the notes, tasks and files deleted along with a party."""
+    notes, tasks, files = (len(unit.find_deleted_rows(kind)) for kind in (Note, Task, PartyFile))
+    if (notes or tasks or files) and unit.find_deleted_rows(Party):
+        count_texts = (
+            notes and ngettext("{count} note", "{count} notes", notes),
+            tasks and ngettext("{count} task", "{count} tasks", tasks),
+            files and ngettext("{count} file", "{count} files", files),
+        )
+        yield _(
+            "Deleted with the record: {things}.",
+            things=format_list([count_text for count_text in count_texts if count_text]),
+        )

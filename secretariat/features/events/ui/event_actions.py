@@ -14,7 +14,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.commands import PostponeEvent
 from secretariat.features.events.rows import EventDetail
 from secretariat.features.events.rules import EventGroup, EventState, EventStatus
-from secretariat.features.events.ui.open_badge_and_checkin_dialogs import open_badges, open_half_days
+from secretariat.features.events.ui.detail_panel import open_badges, open_half_days
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.shared.checkin_tool import CheckInTool

@@ -1,9 +1,10 @@
-"""Compute the price, payments and balance of a registration (decision 055)."""
+"""Compute the price, payments and balance of a registration (decision 055), and the counts for the caterer."""
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -184,3 +185,69 @@ def compute_ticket_balance(
         return ZERO
     left = (price if state in CHARGED_STATES and event is not EventState.CANCELLED else ZERO) - paid
     return left if left >= 0 else min(ZERO, left + kept)
+
+
+_FOOD_PREFIXES = (
+    "repas",
+    "dejeun",
+    "diner",
+    "menu",
+    "regime",
+    "allerg",
+    "intoleran",
+    "vege",
+    "aliment",
+    "buffet",
+    "cocktail",
+    "dessert",
+    "boisson",
+    "plateau",
+    "meal",
+    "diet",
+    "food",
+    "lunch",
+    "dinner",
+)
+
+
+def list_form_questions(ticket_types: Iterable[TicketType], answers: Iterable[Mapping[str, str]]) -> list[str]:
+    """List an event's options, then the other questions answered, merging spelling variants."""
+    questions_by_key: dict[str, str] = {}
+    for question in (
+        *(ticket_type.name for ticket_type in ticket_types if not ticket_type.is_tariff),
+        *(key for person_answers in answers for key in person_answers),
+    ):
+        questions_by_key.setdefault(name_key(question), question)
+    return list(questions_by_key.values())
+
+
+def find_form_answer(question: str, answers: Mapping[str, str]) -> str:
+    """Return a participant's answer to a question, or an empty string."""
+    return next(
+        (answer for answered_question, answer in answers.items() if name_key(answered_question) == name_key(question)),
+        "",
+    )
+
+
+def count_catering_requests(
+    ticket_types: Sequence[TicketType], answers: Sequence[Mapping[str, str]]
+) -> dict[str, list[tuple[str, int]]]:
+    """Count the answers to each event option and food question, ignoring negative answers.
+
+    Returns {question: [(answer, count), …]}, most frequent answer first.
+    """
+    option_names, counts = list_form_questions(ticket_types, ()), {}
+    for question in list_form_questions(ticket_types, answers):
+        if question in option_names or any(
+            word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question))
+        ):
+            requests = [
+                answer
+                for person_answers in answers
+                if is_affirmative_answer(answer := find_form_answer(question, person_answers))
+            ]
+            spellings = {name_key(answer): answer for answer in reversed(requests)}
+            counts[question] = [
+                (spellings[key], count) for key, count in Counter(map(name_key, requests)).most_common()
+            ]
+    return counts

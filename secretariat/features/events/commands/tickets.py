@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules.participant_import.column_detection import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
-from secretariat.features.events.rules.ticket_prices_and_balances import TicketType
+from secretariat.features.events.rules.tickets import TicketType
 from secretariat.formats.table_types import ParsedTable
 
 _NEGATIVE = N_("A price cannot be negative.")

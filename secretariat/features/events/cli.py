@@ -1,0 +1,305 @@
+"""Define the commands events (list, ics, copy, import), badges and certificates."""
+
+from __future__ import annotations
+
+import argparse
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_money, format_short_date, format_time
+from secretariat.features.events.commands import DuplicateEvents
+from secretariat.features.events.rules import repetition
+from secretariat.features.events.rules.repetition import Frequency
+
+if TYPE_CHECKING:
+    from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportStep
+
+
+def add_import_command(events: Any) -> None:
+    """Register ``import`` under ``events``."""
+    parser = add_command(
+        events, "import", import_participants, _("register the people of a file or of a text"), has_json=True
+    )
+    parser.add_argument(
+        "event", type=parse_positive_int, metavar="NUMBER", help=_("the event, as “events list” numbers it")
+    )
+    source = parser.add_mutually_exclusive_group(required=True)
+    source_help = _("from HelloAsso, Eventbrite, a form, a spreadsheet")
+    source.add_argument("source", nargs="?", metavar="FILE", help=source_help)
+    source.add_argument("--text", help=_("names and e-mails, as they would be pasted"))
+    parser.add_argument("--dry-run", action="store_true", help=_("say what would be made, and make nothing"))
+
+
+def import_participants(context: CommandContext, arguments: Any) -> None:
+    """Register an event's participants from a file or text.
+
+    Lines that need a choice by the user are reported and skipped.
+    """
+    from secretariat.features.events.commands.tickets import ImportParticipants
+    from secretariat.features.events.letter_templates import format_wrong_event_warning
+    from secretariat.features.events.rules.participant_import import planned_action_labels
+    from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+    from secretariat.features.events.rules.participant_import.plan_types import (
+        ParticipantImportAction,
+        ParticipantImportAnswers,
+    )
+
+    tickets = context.app.tickets
+    file = tickets.read_participant_file(Path(arguments.source)) if arguments.source else None
+    if file is not None and not file.has_known_headers:
+        raise UserError(N_("No column of “{file}” says who comes: call one “Name” or “E-mail”."), file=file.name)
+    request = ImportParticipants(event_id=arguments.event, file=file, text=arguments.text or "")
+    preview = tickets.preview_import(request)
+    if not preview.context.lines:
+        raise UserError(N_("Nobody is named in this list: one name a line is enough."))
+    if doubt := format_wrong_event_warning(preview):
+        echo_error(doubt)
+    result = None if arguments.dry_run else tickets.import_participants(request)
+    planned, promoted = (
+        (result.plan, result.promoted)
+        if result
+        else (plan_participant_import(preview.context, ParticipantImportAnswers()), ())
+    )
+    if arguments.json:
+        lines = [_serialize_step(step) for step in planned.steps]
+        echo_json(
+            {
+                "lines": lines,
+                "promoted": [participant.name for participant in promoted],
+                "is_dry_run": arguments.dry_run,
+            }
+        )
+        return
+    echo_table(
+        (_("Person"), _("Organisation"), _("Recognised by"), _("Price"), _("What will be done")),
+        [
+            (
+                step.name,
+                planned_action_labels.format_step_firm(step),
+                planned_action_labels.format_match_reason(step),
+                format_money(step.registration.price, preview.currency)
+                if step.registration and step.registration.price
+                else "",
+                planned_action_labels.format_step_action(step, preview.currency)
+                + ("" if step.is_ticked == step.can_tick else f" ({_format_skipped_hint()})"),
+            )
+            for step in planned.steps
+        ],
+    )
+    if since := planned.unchanged_since:
+        echo(_("Nothing new since {day}", day=format_date(since)))
+    elif result is not None:
+        echo(ngettext("{count} line recorded.", "{count} lines recorded.", len(planned.ticked)))
+    if count := planned.count(ParticipantImportAction.CHOOSE):
+        echo(ngettext("{count} line to choose is not imported.", "{count} lines to choose are not imported.", count))
+    if promoted:
+        names = ", ".join(participant.name for participant in promoted)
+        echo(ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names))
+
+
+def _format_skipped_hint() -> str:
+    return _("to be ticked in the window")
+
+
+def _serialize_step(step: ParticipantImportStep) -> dict[str, Any]:
+    person, registration = step.participant, step.registration
+    return {
+        "line": step.line.number or None,
+        "name": step.name,
+        "person_id": person and person.person_id,
+        "organisation": person.organisation_name if person else step.line.organisation,
+        "recognised_by": step.reason,
+        "deed": step.action,
+        "is_done": step.is_ticked,
+        "price": registration and registration.price,
+        "paid": registration and registration.paid,
+    }
+
+
+def _add_document_commands(commands: Any) -> None:
+    """Register the ``badges`` and ``certificates`` commands."""
+    badges = add_command(commands, "badges", print_badges, _("print the badges of an event"), has_json=True)
+    help_text = _("print the certificates of completion of a training")
+    for parser in (badges, add_command(commands, "certificates", print_certificates, help_text, has_json=True)):
+        parser.add_argument(
+            "event", type=parse_positive_int, metavar="N", help=_("the number that “events list” gives it")
+        )
+        parser.add_argument("target", metavar="TARGET.pdf")
+    badges.add_argument("--sheet", metavar=_("REFERENCE"))
+    first_cell = _("first free cell of the first sheet")
+    badges.add_argument("--start", type=parse_positive_int, default=1, metavar="N", help=first_cell)
+    badges.add_argument("--blank", type=_parse_blank_count, default=0, metavar="N", help=_("blank badges to add"))
+
+
+def _parse_blank_count(text: str) -> int:
+    if not (text.isascii() and text.isdigit() and len(text) <= 2):
+        raise argparse.ArgumentTypeError(_("a number from 0 to 99 is expected"))
+    return int(text)
+
+
+def print_badges(context: CommandContext, arguments: Any) -> None:
+    """Write an event's badges as a PDF. Raises ``UserError`` if there are none."""
+    from secretariat.features.events.documents.badges import DEFAULT_BADGE_SHEET, write_badges
+
+    target = check_document_path(arguments.target, ending=".pdf")
+    badge_set = context.app.attendance.build_badges(arguments.event, blank=arguments.blank)
+    count = len(badge_set.badges)
+    if not count:
+        raise UserError(N_("Nobody has a place at “{title}”: there is no badge to print."), title=badge_set.title)
+    pages = write_badges(
+        target,
+        badge_set,
+        sheet=arguments.sheet or DEFAULT_BADGE_SHEET,
+        start_cell=arguments.start,
+        progress=ConsoleProgress(),
+    )
+    if arguments.json:
+        echo_json({"file": target, "badges": count, "pages": pages})
+        return
+    badges = ngettext("{count} badge", "{count} badges", count)
+    pages_text = ngettext("{count} page", "{count} pages", pages)
+    echo(_("{cards}, {pages}: {file}", cards=badges, pages=pages_text, file=target))
+
+
+def print_certificates(context: CommandContext, arguments: Any) -> None:
+    """Write a training's certificates of completion as a PDF."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    count = context.app.attendance.write_certificates(arguments.event, target, progress=ConsoleProgress())
+    if arguments.json:
+        echo_json({"file": target, "certificates": count})
+    else:
+        echo(
+            ngettext("{count} certificate written: {file}", "{count} certificates written: {file}", count, file=target)
+        )
+
+
+def add_commands(commands: Any) -> None:
+    """Register ``events`` and its subcommands, ``badges`` and ``certificates``."""
+    events = add_command_group(commands, "events", _("events of a year"))
+    list_parser = add_command(events, "list", list_events, _("the events with their counts"), has_json=True)
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    calendar = add_command(events, "ics", write_calendar, _("write a calendar for other programs"))
+    calendar.add_argument("target", metavar="TARGET.ics")
+    calendar.add_argument("--year", type=parse_year_argument, metavar="Y")
+    _add_copy_command(events)
+    add_import_command(events)
+    _add_document_commands(commands)
+
+
+def _add_copy_command(events: Any) -> None:
+    copy = add_command(events, "copy", copy_events, _("duplicate or repeat events"), has_json=True)
+    copy.add_argument(
+        "events", nargs="+", type=parse_positive_int, metavar="NUMBER", help=_("as “events list” gives it")
+    )
+    when = copy.add_mutually_exclusive_group(required=True)
+    when.add_argument("--on", metavar="DATE", help=_("the date of the first copy"))
+    when.add_argument("--next-season", action="store_true", help=_("a year later, on the same weekday"))
+    for option, frequency, help_text in (
+        ("--weekly", Frequency.WEEKLY, _("every week")),
+        ("--fortnightly", Frequency.FORTNIGHTLY, _("every two weeks")),
+        ("--monthly", Frequency.MONTHLY_WEEKDAY, _("every month, on the same weekday")),
+        ("--monthly-date", Frequency.MONTHLY_DATE, _("every month, on the same date")),
+    ):
+        when.add_argument(option, dest="frequency", action="store_const", const=frequency, help=help_text)
+    copy.add_argument("--until", metavar="DATE", help=_("the date on which the repetition ends"))
+    copy.add_argument("--title", default="", metavar="TEXT")
+    copy.add_argument("--dry-run", action="store_true", help=_("say what would be made, and make nothing"))
+
+
+def _get_year(context: CommandContext, arguments: Any) -> int:
+    return int(arguments.year or context.app.today.year)
+
+
+def list_events(context: CommandContext, arguments: Any) -> None:
+    """Print a year's events with their registration and attendance counts."""
+    year = _get_year(context, arguments)
+    rows = context.app.events.year_rows(year)
+    if arguments.json:
+        echo_json_rows(
+            rows,
+            "id title kind kind_name body state starts_at ends_at place capacity"
+            " registered=counts.registered present=counts.present",
+        )
+        return
+    echo_table(
+        (_("No."), _("Date"), _("Hour"), _("Title"), _("Kind"), _("Registered"), _("Present")),
+        [
+            (
+                row.id,
+                format_short_date(row.starts_on),
+                format_time(row.starts_at.time()),
+                row.title,
+                row.kind_name,
+                row.counts.registered,
+                row.counts.present,
+            )
+            for row in rows
+        ],
+    )
+    counts = context.app.events.counts(year)
+    echo(_("{held} held of {total} in {year}.", held=counts.held, total=counts.total, year=year))
+
+
+def write_calendar(context: CommandContext, arguments: Any) -> None:
+    """Export a year's events as an iCalendar file."""
+    target = check_document_path(arguments.target, ending=".ics")
+    year = _get_year(context, arguments)
+    count = context.app.events.export_calendar(target, date(year, 1, 1), date(year, 12, 31))
+    echo(ngettext("{count} event written: {file}", "{count} events written: {file}", count, file=target))
+
+
+def copy_events(context: CommandContext, arguments: Any) -> None:
+    """Copy events to new dates and print the copies; ``--dry-run`` only prints."""
+    app, defaults = context.app, context.app.events.defaults()
+    rows = [app.events.detail(event_id).row for event_id in dict.fromkeys(arguments.events)]
+    on, until = (
+        parse_date(text, DateTense.COMING, defaults.today) if text else None for text in (arguments.on, arguments.until)
+    )
+    if bool(until) != bool(arguments.frequency):
+        raise UserError(N_("To repeat an event, give both a frequency such as --weekly and --until."))
+    if arguments.frequency:
+        copies = [
+            (row, day)
+            for row in rows
+            for day in repetition.list_series_dates(row.starts_on, arguments.frequency, until)[1:]
+        ]
+    elif on:
+        copies = [*zip(rows, repetition.move_to_date([row.starts_on for row in rows], on), strict=True)]
+    else:
+        copies = [*zip(rows, repetition.move_to_next_season([(row.title, row.starts_on) for row in rows]), strict=True)]
+    lines = [(day, row.starts_at.time(), arguments.title or row.title) for row, day in copies]
+    if not arguments.dry_run:
+        command = DuplicateEvents(copies=tuple((row.id, day) for row, day in copies), title=arguments.title)
+        created = (app.events.detail(event_id).row for event_id in app.events.duplicate_events(command))
+        lines = [(row.starts_on, row.starts_at.time(), row.title) for row in created]
+    if arguments.json:
+        echo_json(
+            [
+                {"date": day, "hour": hour, "title": title, "is_made": not arguments.dry_run}
+                for day, hour, title in lines
+            ]
+        )
+        return
+    echo_table(
+        (_("Date"), _("Hour"), _("Title")),
+        [(format_short_date(day), format_time(hour), title) for day, hour, title in lines],
+    )
+    if warning := repetition.format_holiday_warning((line[0] for line in lines), defaults.territory, defaults.postcode):
+        echo(warning)
+    if arguments.dry_run:
+        echo(ngettext("{count} event would be created.", "{count} events would be created.", len(lines)))
+    else:
+        echo(ngettext("{count} event created. Nobody is told.", "{count} events created. Nobody is told.", len(lines)))

@@ -1,1 +1,0 @@
-"""Define the event commands of the command line."""

@@ -1,1 +1,0 @@
-"""Create the events of the demonstration."""
