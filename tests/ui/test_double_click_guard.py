@@ -130,13 +130,13 @@ def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
 
 
 def choose_part(window: MainWindow, part: str) -> None:
-    page: Any = window.current_page()
     if part in ("payments", "list", "decisions"):
         window.show_page("event_list" if part == "list" else part)
     elif part in ("mandates", "hours"):
-        page.show_committees()
+        window.show_page("committees" if part == "mandates" else "volunteering")
         settle(window)
-        page.committees.parts.choose(part)
+        page: Any = window.current_page()
+        page.parts.choose(part)
 
 
 @pytest.mark.parametrize(

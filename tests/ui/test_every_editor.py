@@ -194,7 +194,7 @@ from tests.helpers.ui.forms import (
 from tests.helpers.ui.rare_forms import show_awarded_grant
 from tests.helpers.ui.registration_forms import edit_registration, show_priced_registration
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import settle, show_first_page
 from tests.helpers.workstations import other_workstation
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
@@ -629,7 +629,7 @@ def record(window: MainWindow, hands: SimulatedUser, edited: Edited) -> None:
 def test_what_is_typed_stays_and_overwrites_nothing(opened: MainWindow, hands: SimulatedUser, edited: Edited) -> None:
     """MEETINGS-03: another action of the same window, an undo, then a colleague."""
     app = an_application(opened)
-    opened.show_tab(edited.tab)
+    show_first_page(opened, edited.tab)
     settle(opened)
     for who in ("the same window", "undo", "a colleague"):
         row_id = edited.opener(opened)
@@ -678,7 +678,7 @@ def _years(window: MainWindow) -> None:
 
 def _a_fact(ask: Callable[[MinutesLocation], object]) -> WindowAction:
     def opener(window: MainWindow) -> None:
-        window.show_tab("meetings")
+        show_first_page(window, "meetings")
         settle(window)
         minutes("CA-04", lambda _course: get_meetings_page(window).minutes.actions_._run_at_cursor(ask))(window)
 

@@ -68,7 +68,7 @@ from tests.helpers.ui.forms import (
 )
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.statutes_interview import open_statutes
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import settle, show_first_page
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 ELSEWHERE = {
@@ -147,7 +147,7 @@ def test_a_form_that_is_sent_twice_records_once(
     assert app is not None
     today, unseen = app.clock.today(str(app.zone)), money_fields(tab)
     for form_source, opener in ALL_OPENERS[tab]:
-        opened.show_tab(tab.partition(",")[0])
+        show_first_page(opened, tab.partition(",")[0])
         settle(opened)
         opener(opened)
         settle(opened)
@@ -212,7 +212,7 @@ def test_what_is_typed_in_a_form_outlives_echap(
     opened.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
     lost = []
     for form_source, opener in OPENERS[tab]:
-        opened.show_tab(tab.partition(",")[0])
+        show_first_page(opened, tab.partition(",")[0])
         settle(opened)
         opener(opened)
         settle(opened)
@@ -235,7 +235,7 @@ def test_what_is_typed_in_a_form_outlives_echap(
         hands.press("Esc")
         settle(opened)
         close_dialogs(opened)
-        opened.show_tab(tab.partition(",")[0])
+        show_first_page(opened, tab.partition(",")[0])
         settle(opened)
         opener(opened)
         settle(opened)
@@ -255,7 +255,7 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(
     assert app is not None
     recorded = 0
     for form_source, opener in OPENERS[tab]:
-        opened.show_tab(tab.partition(",")[0])
+        show_first_page(opened, tab.partition(",")[0])
         settle(opened)
         opener(opened)
         settle(opened)
@@ -336,14 +336,14 @@ def test_a_paper_that_is_asked_for_twice_is_given_once(opened: MainWindow, hands
         return asked[-1]
 
     opened.context.ask_save = ask_save
-    opened.show_tab("members")
+    show_first_page(opened, "members")
     settle(opened)
     cards = MembershipCardsDialog(opened, opened.context).begin()
     settle(opened)
     hands.double_click(cards.save)
     settle(opened)
     assert [file.name for file in home.glob("*.pdf")] == ["0.pdf"]
-    opened.show_tab("meetings")
+    show_first_page(opened, "meetings")
     settle(opened)
     page = get_meetings_page(opened)
     page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith("CA-04")))
@@ -365,7 +365,7 @@ def test_no_form_keeps_a_card_that_is_scanned_into_it(opened: MainWindow, hands:
     """Nor does the scanner's Entrée send it, or go on to the next field."""
     app = opened.context.opened
     for form_source, opener in OPENERS[tab]:
-        opened.show_tab(tab.partition(",")[0])
+        show_first_page(opened, tab.partition(",")[0])
         settle(opened)
         opener(opened)
         settle(opened)

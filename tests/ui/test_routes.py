@@ -21,11 +21,13 @@ from secretariat.core.routes import (
 )
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.rules import Channel
 from secretariat.features.press.service import PressService
+from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs import window as hookspecs
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to
@@ -43,6 +45,9 @@ ROUTES = [
     for route_type in _all(Route)
     if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, routes.DeleteDemonstrationRoute)
 ]
+
+
+BY_HOOK = {OnlineVotingRoute, RelatedVotersRoute}  # the meetings page passes these on to their features
 
 
 def _build_route(kind: type[Route], opened: MainWindow) -> Route:
@@ -94,7 +99,7 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
         spec = next(spec for spec in hookspecs.PAGES.all() if spec.key == key)
         source = inspect.getsource(inspect.getmodule(spec.load()))
         elsewhere = {kind for other in hookspecs.PAGES.all() if other.load is not spec.load for kind in other.routes}
-        own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere]
+        own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
         assert own
         assert not [kind.__name__ for kind in own if f"{kind.__name__}(" not in source]
 

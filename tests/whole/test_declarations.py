@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import ast
+import inspect
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import fields, is_dataclass
@@ -14,6 +16,8 @@ from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.importing.importable_fields import FIELDS
+from secretariat.hookspecs.window import MENU_ENTRIES
+from secretariat.ui.shell import main_window
 from tests.helpers.discovery import (
     find_calls,
     parse_module,
@@ -22,9 +26,11 @@ from tests.helpers.discovery import (
 )
 
 COLUMNS = {column.name for table in Base.metadata.tables.values() for column in table.columns}
+MENU_ACTIONS = re.findall(r'(?:MenuAction|anytime)\(\s*"(\w+)"', inspect.getsource(main_window))
 # From how many names on they are a list: two fields are a pair (« phone or mobile »).
 DECLARED = (
     (2, {*Base.metadata.tables}),
+    (2, {*MENU_ACTIONS, *(entry.name for entry in MENU_ENTRIES.all())}),
     (3, COLUMNS | {field.key for field in FIELDS}),
 )
 

@@ -42,6 +42,7 @@ from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.voting_steps import count_keys
+from tests.helpers.ui.windows import show_first_page
 
 PARIS = ZoneInfo("Europe/Paris")
 _FOOT, _HEAD = 56, 785  # in points; headers and footers lie outside and could split a sentence
@@ -197,7 +198,7 @@ class AssemblyDriver:
 
     def make_meeting(self, *, is_usual: bool, **values: str) -> None:
         """Create a meeting with Ctrl+N in the meetings tab."""
-        self.window.show_tab("meetings")
+        show_first_page(self.window, "meetings")
         self.hands.wait()
         self.hands.press("Ctrl+N")
         form: Any = self.page.editor.form

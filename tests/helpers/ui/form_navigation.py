@@ -8,11 +8,11 @@ from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui import forms
 from tests.helpers.ui.forms import WindowAction
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import settle, show_first_page
 
 
 def open_form(window: MainWindow, tab: str, opener: WindowAction) -> FormWidget:
-    window.show_tab(tab.partition(",")[0])
+    show_first_page(window, tab.partition(",")[0])
     settle(window)
     opener(window)
     settle(window)

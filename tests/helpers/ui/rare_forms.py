@@ -61,7 +61,7 @@ from tests.helpers.ui.forms import (
 )
 from tests.helpers.ui.grants import grants
 from tests.helpers.ui.project_forms import show_project
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import settle, show_first_page
 
 
 def _with_values(way: WindowAction, **values: object) -> WindowAction:
@@ -133,7 +133,7 @@ def _open_new_contact(window: MainWindow) -> None:
 
 
 def _open_outcome(window: MainWindow) -> None:
-    window.show_tab("meetings")
+    show_first_page(window, "meetings")
     settle(window)
     get_meetings_page(window).go_to_step("decisions")
     view = get_meetings_page(window).decisions

@@ -17,7 +17,7 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.screens import live_meeting, personal_data, search
 from tests.helpers.ui.statutes_interview import open_statutes
-from tests.helpers.ui.windows import list_page_keys, preview_shown, settle
+from tests.helpers.ui.windows import list_page_keys, preview_shown, settle, show_first_page
 
 
 def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
@@ -49,7 +49,7 @@ def tabs(window: MainWindow) -> Iterator[None]:
 
 
 def meeting(window: MainWindow) -> Iterator[None]:
-    window.show_tab("meetings")
+    show_first_page(window, "meetings")
     page = window.page("meetings")
     settle(window)
     for step in ("roll", "attend", "minutes"):
@@ -91,7 +91,7 @@ def settings(window: MainWindow) -> Iterator[None]:
 
 
 def convocations(window: MainWindow) -> Iterator[None]:
-    window.show_tab("meetings")
+    show_first_page(window, "meetings")
     page = window.page("meetings")
     settle(window)
     assembly = next(row for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past)  # type: ignore[attr-defined]
@@ -110,7 +110,7 @@ def convocations(window: MainWindow) -> Iterator[None]:
 
 
 def documents(window: MainWindow) -> Iterator[None]:
-    window.show_tab("members")
+    show_first_page(window, "members")
     settle(window)
     MembershipCardsDialog(window, window.context).begin()
     yield

@@ -143,3 +143,8 @@ def get_page_key(route: Route) -> str:
 def find_settings(window: MainWindow) -> SettingsDialog:
     """Return the open settings dialog."""
     return next(dialog for dialog in window.findChildren(SettingsDialog) if dialog.isVisible())
+
+
+def show_first_page(window: MainWindow, tab: str) -> None:
+    """Show the first page of a tab, whichever was visited last."""
+    window.show_page(next(spec.key for spec in PAGES.all() if spec.tab == tab))

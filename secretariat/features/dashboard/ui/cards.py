@@ -205,11 +205,10 @@ class UpcomingDatesCard(Panel):
     """Show the upcoming dates; a click emits ``opened`` with the date's route."""
 
     opened = Signal(object)
-    all_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("card", margins=(16, 12, 12, 12), spacing=6, parent=parent)
-        self.add(SectionTitle(_("Next dates"), link=_("Calendar"), on_link=self.all_requested.emit))
+        self.add(SectionTitle(_("Next dates")))
         self._rows = column(spacing=4)
         self.add(self._rows)
 

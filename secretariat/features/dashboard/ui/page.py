@@ -16,7 +16,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.core.routes import (
     AllTasksRoute,
-    EventsRoute,
     HistoryRoute,
     MyTasksRoute,
     NewEventRoute,
@@ -114,7 +113,6 @@ class HomePage(Page):
         for card in self.figures.values():
             card.opened.connect(self.context.go_to)
         self.dates.opened.connect(self.context.go_to)
-        self.dates.all_requested.connect(lambda: self.context.go_to(EventsRoute()))
         self.changes.undo_requested.connect(self._undo)
         self.changes.all_requested.connect(lambda: self.context.go_to(HistoryRoute()))
 
