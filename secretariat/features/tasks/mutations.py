@@ -67,8 +67,6 @@ def flag_tasks_on_death(unit: WriteUnit) -> None:
     """Flag the open tasks of every member whose membership this unit of work marks as deceased."""
     for id_, (before, after) in unit.find_changed_rows(Membership, "state").items() if unit.kind == "do" else ():
         if before and after["state"] == State.DECEASED:
-            from secretariat.features.tasks.mutations import flag_tasks_of_deceased
-
             flag_tasks_of_deceased(unit, unit.get(Membership, id_).party_id)
 
 

@@ -201,13 +201,11 @@ class ParticipantActions(QObject):
             self.open_import(detail, chosen)
 
     def _export(self, detail: EventDetail) -> None:
-        from secretariat.features.events.ui.participant_actions import build_participant_list
         from secretariat.ui.list_export import export_list_to_file
 
         export_list_to_file(self._context, self._owner, build_participant_list(detail))
 
     def _print_for_caterer(self, detail: EventDetail) -> None:
-        from secretariat.features.events.ui.participant_actions import build_caterer_list
         from secretariat.ui.list_export import preview_list_print
 
         preview_list_print(self._context, self._owner, build_caterer_list(detail))
