@@ -8,10 +8,7 @@ from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.routes import (
-    ProjectRoute,
-    RequestProjectNewsRoute,
-)
+from secretariat.features.projects.routes import ProjectRoute, RequestProjectNewsRoute
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
 from secretariat.hookspecs.dashboard import (

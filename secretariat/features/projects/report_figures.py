@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ProjectRoute
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.projects.queries import load_aids_between, load_opinions_between
+from secretariat.features.projects.routes import ProjectRoute
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,

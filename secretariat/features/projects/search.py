@@ -12,13 +12,11 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     join_details,
 )
-from secretariat.core.routes import (
-    ProjectRoute,
-)
 from secretariat.features.members.models import (
     Party,
 )
 from secretariat.features.projects.models import Examination, Project
+from secretariat.features.projects.routes import ProjectRoute
 from secretariat.hookspecs.search import (
     SearchEntry,
     build_work_entry,

@@ -153,6 +153,17 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
     assert not re.search("retard|impayé|reste à", text)  # it has paid nothing
 
 
+def test_the_page_gives_no_thanks_for_hours_while_volunteering_is_off(app: Application) -> None:
+    firm, nadia = create_debtors(app)["Horizon"], person(app, "Nadia Nasri")
+    app.service(VolunteeringService).save_hours(
+        SaveHours(person_id=nadia, organisation_id=firm, given_on=MARCH, minutes=840, task="Stand")
+    )
+    event(app, "Matin", MARCH, (firm, "Nadia Nasri", nadia))
+    assert "a donné 14 heures" in page(app, firm)
+    app.association.set_feature_enabled("volunteering", False)
+    assert "donné" not in page(app, firm)
+
+
 def test_gatherings_are_counted_where_each_had_one_place_and_francs_have_one_sign(app: Application) -> None:
     firm = create_debtors(app, currency="XPF")["Horizon"]
     for month in (2, 3):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from secretariat.core.routes import ProjectRoute
+from secretariat.features.projects.routes import ProjectRoute
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction

@@ -29,7 +29,6 @@ from secretariat.core.routes import (
     NewDepositSlipRoute,
     PaymentsRoute,
     PersonalDataRoute,
-    ProjectsRoute,
     SendConvocationRoute,
     StatutesRoute,
     YearReportRoute,
@@ -44,6 +43,7 @@ from secretariat.features.meetings.voting.rules.enums import VotingMethod as Vot
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.press.routes import PressRoute
+from secretariat.features.projects.routes import ProjectsRoute
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import import_bank_lines

@@ -10,18 +10,13 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
+from secretariat.core.routes import LiveMeetingRoute, MailingRoute, MeetingRoute, MeetingStep, MemberRoute, Route
+from secretariat.features.projects.routes import (
     LabelRulesRoute,
-    LiveMeetingRoute,
-    MailingRoute,
-    MeetingRoute,
-    MeetingStep,
-    MemberRoute,
     NewProjectRoute,
     NotifyOpinionsRoute,
     ProjectRoute,
     RequestProjectNewsRoute,
-    Route,
 )
 from secretariat.features.projects.rows import FollowUpRow, ProjectRow, ReviewRow
 from secretariat.features.projects.rules import ProjectStage

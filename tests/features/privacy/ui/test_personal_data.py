@@ -113,3 +113,15 @@ def test_each_section_takes_the_keys_when_it_is_clicked(opened: MainWindow, hand
     assert dialog.section("years").isAncestorOf(dialog.focusWidget())
     hands.press("Esc")
     assert QApplication.activeModalWidget() is None
+
+
+def test_no_retention_period_is_asked_for_outside_contacts_without_press_and_charters(opened: MainWindow) -> None:
+    for feature in ("press", "charters"):
+        dialog = opened.show_settings("years")
+        assert RetentionCategory.OUTSIDER in front(opened).section("years").form.fields
+        dialog.reject()
+        opened.context.opened.association.set_feature_enabled(feature, False)
+        settle(opened)
+    dialog = opened.show_settings("years")
+    assert front(opened).section("years").form.fields.keys() == set(RetentionCategory) - {RetentionCategory.OUTSIDER}
+    dialog.reject()

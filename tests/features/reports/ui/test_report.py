@@ -14,6 +14,8 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.rules import ReportCard
+from secretariat.features.reports.ui.drill_down import DrillDownPanel
+from secretariat.features.reports.ui.figure_cards import ReportCardGrid
 from secretariat.features.reports.ui.page import ReportPage
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import assembly, get_app
@@ -150,3 +152,21 @@ def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
     page.cards.cards[ReportCard.COMERS].link.click()
     settle(opened)
     assert isinstance(opened.current_page(), MailComposerPage)
+
+
+def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_is_off(opened: MainWindow) -> None:
+    app = get_app(opened)
+    year = app.reports.reporting_year()
+    if app.reports.report(year).frozen_on is None:
+        app.reports.freeze(year)
+    app.association.set_feature_enabled("volunteering", False)
+    settle(opened)
+    opened.go_to(YearReportRoute())
+    page = shown(opened)
+    hours = page.findChild(ReportCardGrid).tiles["hours"]
+    hours.click()
+    assert hours.isVisible()
+    assert not page.findChild(DrillDownPanel).open_button.isVisible()
+    app.reports.start_new_version(year)
+    settle(opened)
+    assert not hours.isVisible()

@@ -1,0 +1,89 @@
+"""The figures of optional features in the demonstration's reports, when they are switched off or not installed."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.core.registry import list_optional_features
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.reports.indicators import get_indicator_key
+from secretariat.features.reports.models import ReportFigure
+from secretariat.features.reports.rows import AnnualReport
+from tests.helpers.proofreading import extract_pdf_text
+
+CONTRIBUTED = {
+    "volunteering": {"hours", "full_time", "worth"},
+    "newsletter": {"letters"},
+    "projects": {"presented", "labelled", "label_rate", "aids"},
+    "charters": {"signatories"},
+    "press": {"press"},
+    "grants": {"subsidies", "funding", "budget", "funder"},
+}
+
+
+@pytest.fixture
+def app(demo: Path) -> Iterator[Application]:
+    application = bootstrap.open_association(demo, Settings())
+    yield application
+    application.close_without_backup()
+
+
+def list_keys(report: AnnualReport) -> set[str]:
+    return {get_indicator_key(figure.key) for figure in report.figures}
+
+
+def switch_all_off(app: Application) -> None:
+    for feature in list_optional_features():
+        app.association.set_feature_enabled(feature.name, False)
+
+
+def read_pdf(app: Application, report: AnnualReport) -> str:
+    app.reports.write_pdf(report, pdf := io.BytesIO())
+    return " ".join(extract_pdf_text(pdf.getvalue()).split()).lower()
+
+
+def open_draft(app: Application) -> int:
+    """Return the year being reported on, after making sure that its latest version is a draft."""
+    year = app.reports.reporting_year()
+    if app.reports.report(year).frozen_on:
+        app.reports.start_new_version(year)
+    return year
+
+
+def test_each_feature_switched_off_takes_its_figures_out_of_a_draft_and_no_other(app: Application) -> None:
+    year = open_draft(app)
+    for feature, keys in CONTRIBUTED.items():
+        before = app.reports.report(year)
+        assert list_keys(before) & keys, feature
+        app.association.set_feature_enabled(feature, False)
+        others = tuple(figure for figure in before.figures if get_indicator_key(figure.key) not in keys)
+        assert app.reports.report(year).figures == others
+    printed = read_pdf(app, app.reports.report(year))
+    assert [word for word in ("subvention", "bénévol", "labellis", "signataire", "articles") if word in printed] == []
+
+
+def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: Application) -> None:
+    app.reports.freeze(year := open_draft(app))
+    frozen = app.reports.report(year)
+    switch_all_off(app)
+    detail = app.reports.detail(year)
+    assert (detail.report, detail.changed) == (frozen, ())
+    assert "hours" in list_keys(frozen) - detail.lines.keys()
+    assert "subventions" in read_pdf(app, detail.report)
+
+
+def test_a_frozen_report_opens_without_the_figure_of_a_feature_that_is_not_installed(app: Application) -> None:
+    app.reports.freeze(year := open_draft(app))
+    keys = list_keys(app.reports.report(year))
+    with app.store.write("") as unit:
+        for figure in unit.session.query(ReportFigure).filter_by(key="signatories"):
+            figure.key = "of_a_deleted_feature"
+    report = app.reports.detail(year).report
+    assert list_keys(report) == keys - {"signatories"}
+    assert read_pdf(app, report)
