@@ -4,16 +4,5 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=(
-        "accounting",
-        "association",
-        "committees",
-        "dues",
-        "events",
-        "mail",
-        "meetings",
-        "members",
-        "reports",
-        "tasks",
-    ),
+    depends_on=("accounting", "association", "committees", "dues", "events", "mail", "meetings", "members", "tasks"),
 )
