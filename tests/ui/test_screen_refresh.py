@@ -130,7 +130,7 @@ UNTOUCHED = {
     "projects",
     "press releases",
     "press contacts",
-    "press coverage",  # test_charters_and_press.py
+    "press coverage",  # test_press_page.py
     "privacy people",
     "privacy requests",
     "privacy lapsed",

@@ -59,7 +59,7 @@ def _import_models() -> list[ModuleType]:
 
 @REPORT_FIGURES.implement(FEATURE, order=20)
 def _describe_report_figures() -> ReportContribution:
-    from secretariat.features.charters.summaries import REPORT_CONTRIBUTION
+    from secretariat.features.charters.report_figures import REPORT_CONTRIBUTION
 
     return REPORT_CONTRIBUTION
 

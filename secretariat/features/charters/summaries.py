@@ -1,4 +1,4 @@
-"""Summarise the charters for the dashboard, the search, the annual report and member lists."""
+"""Summarise the charters for the dashboard and the search."""
 
 from __future__ import annotations
 
@@ -9,22 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import name_key
-from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.core.i18n import _
 from secretariat.features.charters.models import Charter, CharterEdition
-from secretariat.features.charters.queries import load_signatory_organisations
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.rows import LobbyingSummary
 from secretariat.features.charters.text import format_lobbying_status
-from secretariat.features.reports.hookspecs import ReportContribution
-from secretariat.features.reports.queries.figure_builders import (
-    CountedFigure,
-    ReportContext,
-    build_count_figure,
-    group_by_key,
-)
-from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from secretariat.hookspecs.search import SearchEntry, build_work_entry
 
@@ -56,28 +45,3 @@ def iter_charter_entries(session: Session, _now: datetime, _today: date) -> Iter
     )
     for id_, title, kind in session.execute(select(Charter.id, Charter.title, Charter.kind)):
         yield build_work_entry(ChartersRoute(id_), title, _(kind.label), text=texts.get(id_, ""))
-
-
-def count_signatories(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the number of distinct organisations with a valid charter signature at the period's end."""
-    signed = group_by_key(
-        load_signatory_organisations(context.session, span.last_on),
-        lambda signatory: signatory.party_id or name_key(signatory.name),
-    )
-    yield build_count_figure(
-        "signatories",
-        (FigureSourceLine(signatures[0].name, "pledge", signatures[0].pledge_id) for signatures in signed.values()),
-    )
-
-
-REPORT_CONTRIBUTION = ReportContribution(
-    indicators={
-        "signatories": Indicator(
-            ReportCard.NETWORK,
-            N_("Signatories of the charters"),
-            N_("The organisations that had signed, on the last day, the version in force of one text at least."),
-        ),
-    },
-    sources=(count_signatories,),
-    links={"pledge": (N_("See the signatories"), ChartersRoute)},
-)

@@ -1,4 +1,4 @@
-"""« Chartes » and « Presse » in the window, by the keyboard."""
+"""« Chartes » in the window, by the keyboard."""
 
 from __future__ import annotations
 
@@ -9,19 +9,17 @@ import pytest
 from PySide6.QtWidgets import QMenu
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import MemberRoute, PreviousPageRoute
+from secretariat.core.routes import MemberRoute, MembersRoute, PreviousPageRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach
 from secretariat.features.charters.letters import CharterDocumentsService
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.press.routes import NewPressReleaseRoute
 from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.dashboard import load_todos
-from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page, open_press_page
+from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle, until
 
@@ -155,48 +153,6 @@ def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened
     assert open_charters_page(opened, manifesto).card.strip.isVisible()
 
 
-def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
-    opened: MainWindow, hands: SimulatedUser
-) -> None:
-    opened.go_to(NewPressReleaseRoute())
-    settle(opened)
-    form = find_open_form(opened)
-    form.window().activateWindow()
-    assert "40 adhérents" in " ".join(form.value("text").split())
-    hands.type("Un titre")
-    hands.press("Return")
-    hands.type("Un chapeau")
-    hands.press("Ctrl+Return")
-    release_view = opened.current_page().current_list.inspector  # type: ignore[attr-defined]
-    assert release_view.title.text() == "Un titre"
-    release_view.buttons[0].click()
-    settle(opened)
-    text = opened.current_page().correspondence  # type: ignore[attr-defined]
-    assert (text.subtitle, [recipient.exclusion_reason is None for recipient in text.addressees].count(True)) == (
-        "Un titre",
-        5,
-    )
-
-
-def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
-    opened: MainWindow, hands: SimulatedUser
-) -> None:
-    page = open_press_page(opened, "contacts")
-    existing = page.current_list.list.model.rows[0]
-    hands.press("Ctrl+N")
-    set_control_value(find_open_form(opened).fields["medium"].control, existing.medium[:-1])
-    hands.press("End")
-    hands.type(existing.medium[-1])
-    hands.press("Tab")
-    find_open_form(opened).focus("name")
-    hands.type("Zoe Brun")
-    hands.press("Ctrl+Return")
-    added = page.current_list.list.table.current_row()
-    assert (added.name, added.area) == ("Zoe Brun", existing.area)
-    hands.press("Del")
-    assert "Zoe Brun" not in [line.name for line in page.current_list.list.model.rows]
-
-
 def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
     page, app = open_charters_page(opened), opened.context.opened
     letters = app.service(CharterDocumentsService).build_requests(page.charter.id)
@@ -212,3 +168,16 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
     app.outbox.mark_sent(mailing)
     settle(opened)
     assert page.card.ask.text() == f"Relancer {len(to_ask(page))}"
+
+
+def test_switched_off_charters_leave_the_records_and_filters_of_members(opened: MainWindow) -> None:
+    def read_members_page() -> tuple[int, bool]:
+        opened.go_to(MembersRoute())
+        settle(opened)
+        page = get_members_page(opened)
+        return len(page.inspector.feature_sections), bool(page.setting.date_fields)
+
+    assert read_members_page() == (1, True)
+    opened.context.opened.association.set_feature_enabled("charters", False)
+    settle(opened)
+    assert read_members_page() == (0, False)
