@@ -128,7 +128,11 @@ def _load_visits(
     attendance = load_participations(session, span, now)
     ids = {entry.event.id for entry in attendance}
     held = select(Event.id, Event.guest_price, Committee.name).outerjoin(Committee, Committee.id == Event.body_id)
-    events = {id_: (price, group or "") for id_, price, group in session.execute(held.where(Event.id.in_(ids)))}
+    names_clubs = "volunteering" in load_enabled_features(session)
+    events = {
+        id_: (price, group if group and names_clubs else "")
+        for id_, price, group in session.execute(held.where(Event.id.in_(ids)))
+    }
     for entry in attendance:
         event = entry.event
         guest_price, group = events[event.id]

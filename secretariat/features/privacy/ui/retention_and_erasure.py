@@ -289,7 +289,7 @@ class RetentionPeriodsSection(FormSection):
             )
         self.form.add_section(_("What the law has you keep"))
         legal_notice = _(
-            "Invoices, bank statements and the accountant’s files: ten years. The minutes, what was recorded at the "
+            "Accounting records: ten years. The minutes, what was recorded at the "
             "meetings and the names of the board: as long as the association lives. Making somebody anonymous leaves "
             "them as they are."
         )
