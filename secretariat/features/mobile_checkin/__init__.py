@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "events"),
+    depends_on=("events",),
     is_optional=True,
     title=N_("Check-in on phones"),
     summary=N_("Check participants in with phones at the entrance of an event."),

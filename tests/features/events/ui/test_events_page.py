@@ -421,7 +421,7 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
         action.text() for action in page.record_actions.build_menu(detail, page.edit_record).actions() if action.text()
     ]
     assert "Supprimer l’événement" not in texts, "it has registrations"
-    assert texts[:3] == ["Modifier", "Refaire…", "Clore les inscriptions"]
+    assert texts[:3] == ["Modifier", "Dupliquer…", "Clore les inscriptions"]
     page.show_record(3)
     screen.settle()
     assert page.panel.detail is not None
