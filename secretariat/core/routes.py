@@ -203,7 +203,15 @@ class AccountingRoute(DuesRoute):
 
 
 class EventsRoute(Route):
-    """Open the event calendar."""
+    """Open the events, in the view last used."""
+
+
+class CalendarRoute(EventsRoute):
+    """Show the events as a month."""
+
+
+class EventListRoute(EventsRoute):
+    """Show the events as a list."""
 
 
 @dataclass(frozen=True)

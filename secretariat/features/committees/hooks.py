@@ -89,8 +89,8 @@ PAGES.add(
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Bodies and mandates"),
-            keywords=N_("body board bureau officers president elected commission"),
+            title=N_("Officers and board"),
+            keywords=N_("bodies new mandate officers president elected commission"),
             icon="people",
             route=CommitteesRoute(),
         )

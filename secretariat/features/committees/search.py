@@ -25,7 +25,7 @@ def iter_committee_entries(session: Session, _now: datetime, _today: date) -> It
     """Yield search entries for the governing bodies."""
     for name, kind in session.execute(select(Committee.name, Committee.kind)):
         if kind not in JOINABLE_KINDS:
-            category = _("Bodies and mandates")
+            category = _("Officers and board")
             yield SearchEntry(
                 SearchGroup.OCCASIONS,
                 CommitteesRoute(),

@@ -11,7 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.routes import (
+    CalendarRoute,
     ComposerRoute,
+    EventListRoute,
     EventRoute,
     EventSettingsRoute,
     EventsRoute,
@@ -150,7 +152,11 @@ PAGES.add(
     PageSpec(key="events", tab=Tab.EVENTS, label=N_("Calendar"), routes=(EventsRoute,), load=_load_page),
     order=10,
 )
-PAGES.add(FEATURE, PageSpec(key="event_list", tab=Tab.EVENTS, label=N_("List"), routes=(), load=_load_page), order=20)
+PAGES.add(
+    FEATURE,
+    PageSpec(key="event_list", tab=Tab.EVENTS, label=N_("List"), routes=(EventListRoute,), load=_load_page),
+    order=20,
+)
 
 
 def _load_events_section() -> Callable[[UiContext], SettingsSection]:
@@ -282,6 +288,12 @@ def _list_palette_commands() -> list[PaletteCommand]:
             icon="calendar",
             route=NewEventRoute(),
             is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("Calendar"), keywords=N_("events month agenda"), icon="calendar", route=CalendarRoute()
+        ),
+        PaletteCommand(
+            title=N_("List of events"), keywords=N_("events month agenda"), icon="list", route=EventListRoute()
         ),
         PaletteCommand(
             title=N_("Repeat or duplicate events"),

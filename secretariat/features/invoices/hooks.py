@@ -14,6 +14,7 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -77,3 +78,10 @@ def _load_timeline_entries(session: Session, party_id: int, currency: str) -> It
     from secretariat.features.invoices.service import iter_timeline_entries
 
     return iter_timeline_entries(session, party_id, currency)
+
+
+@PALETTE_COMMANDS.implement(FEATURE)
+def _list_palette_commands() -> list[PaletteCommand]:
+    return [
+        PaletteCommand(title=N_("Invoices"), keywords=N_("invoice credit note"), icon="file", route=InvoicesRoute())
+    ]

@@ -450,11 +450,14 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=CertifiedExtractRoute(),
         ),
         PaletteCommand(
-            title=N_("Decisions"), keywords=N_("decision follow up actions to do"), icon="check", route=DecisionsRoute()
+            title=N_("Decisions"),
+            keywords=N_("new decision follow up actions to do"),
+            icon="check",
+            route=DecisionsRoute(),
         ),
         PaletteCommand(
             title=N_("Register of minutes"),
-            keywords=N_("registers seal sealed"),
+            keywords=N_("registers seal sealed verify"),
             icon="folder",
             route=MinuteBookRoute(),
         ),

@@ -15,7 +15,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.routes import EventRoute, NewEventRoute, Route
+from secretariat.core.routes import CalendarRoute, EventListRoute, EventRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.events.commands import CreateEvent, EditEvent
 from secretariat.features.events.rows import EventDetail, PromotedParticipant
@@ -146,6 +146,10 @@ class EventsPage(Page, ScanHandler):
     def go_to(self, route: Route) -> None:
         """Show an event or start a new one, as the route asks."""
         match route:
+            case CalendarRoute():
+                self.show_subtab(_CALENDAR)
+            case EventListRoute():
+                self.show_subtab(_LIST)
             case EventRoute(event_id, registration_id):
                 self._registration_to_focus = registration_id
                 self.show_record(event_id)

@@ -26,6 +26,7 @@ from secretariat.hookspecs.palette import PALETTE_COMMANDS
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.ui.form_navigation import put_away
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.search_everywhere import ask, titles
@@ -66,10 +67,13 @@ def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened
             for route in filter(None, (hit.route for hit in palette.results_view.hits[:3] if hit.result is None)):
                 opened.go_to(route)
                 settle(opened)
+                put_away(opened)
                 if opened.page_key == tab:
                     break
             else:
                 mute.append(name)
+        if tab in ("projects", "report"):  # their main button is the next step of the record shown
+            continue
         opened.show_page(tab)
         settle(opened)
         buttons = [widget for widget in opened.current_page().findChildren(QPushButton) if widget.isVisible()]
