@@ -71,7 +71,8 @@ class JobProgressBar(QWidget):
         self.bar.setRange(0, total)
         self.bar.setValue(done)
         if self.stop.isEnabled():
-            self.detail.setText(text or (_("{at} of {count}", at=done, count=total) if total else ""))
+            detail = text or (_("{at} of {count}", at=done, count=total) if total else "")
+            self.detail.setText("" if detail == self.title.text() else detail)
 
     def _on_ended(self) -> None:
         if self.sender() is self._job:

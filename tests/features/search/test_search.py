@@ -88,9 +88,9 @@ def test_it_reads_again_only_what_was_written_and_records_nothing(app: Applicati
     app.notes.save_task(SaveTask(text="Commander des badges"))
     before, read = app.history(), list[int]()
     app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))
-    assert len(read) == 1
+    assert len(read) == 2  # the notes and the objectives
     app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))
-    assert len(read) == 1
+    assert len(read) == 2
     assert lines(app, "badge") == ["Commander des badges"]
     assert app.history() == before
 
