@@ -7,9 +7,11 @@ from PySide6.QtWidgets import QLabel
 
 from secretariat.core.registry import list_optional_features
 from secretariat.core.routes import MailingRoute, NewMemberRoute, TemplatesRoute
+from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.mail_sample import add_recipient, build_email
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home
@@ -36,13 +38,17 @@ def test_the_templates_of_features_that_are_off_are_not_listed(opened: MainWindo
 
 
 def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(opened: MainWindow) -> None:
-    mailing = next(row for row in opened.context.opened.outbox.mailings() if row.about_table == "project")
+    app = opened.context.opened
+    email = build_email(add_recipient(app, "Joran", "joran@asso.example"), "Joran", "joran@asso.example")
+    mailing_id = app.outbox.enqueue(
+        QueueMailing(kind="project_news", about_table="project", title="Des nouvelles", messages=[email])
+    )
     switch_all_off(opened)
-    opened.go_to(MailingRoute(mailing.id))
+    opened.go_to(MailingRoute(mailing_id))
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, MailPage)
-    assert (page.panel.title.text(), page.panel.family.text()) == (mailing.title, "Courrier")
+    assert (page.panel.title.text(), page.panel.family.text()) == ("Des nouvelles", "Courrier")
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
