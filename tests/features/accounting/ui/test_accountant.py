@@ -48,7 +48,8 @@ def last_year(window: MainWindow) -> AccountingPeriod:
 def shown(window: MainWindow) -> AccountingExportView:
     """Open the accounting view on last year."""
     window.go_to(AccountingRoute())
-    view = page_of(window)
+    view = window.current_page()
+    assert isinstance(view, AccountingExportView)
     view.show_period(last_year(window))
     settle(window)
     return view

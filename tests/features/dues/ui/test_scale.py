@@ -19,7 +19,6 @@ from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialo
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat
@@ -219,12 +218,12 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
 def test_a_scale_is_voted_as_its_resolution_says_and_no_longer_once_it_is_changed(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    dues, votes = get_app(opened).dues, get_app(opened).overview.assembly_votes()
+    dues, votes = get_app(opened).dues, get_app(opened).dues.assembly_votes()
     first = date(get_app(opened).today.year + 2, 1, 1)
     dues.save_scale(SaveScale(name="Après", effective_on=first, lines=dues.scale_detail().scales[0].lines))
     view = scales(opened, hands)
     assert view.vote.pill.text.startswith("À voter le")
-    adopted = next(at for at, resolution in enumerate(votes.resolutions) if resolution.state is ResolutionState.ADOPTED)
+    adopted = next(at for at, resolution in enumerate(votes.resolutions) if resolution.is_adopted)
     view.vote.build_menu().actions()[adopted].trigger()
     hands.wait()
     assert view.vote.pill.text.startswith("Voté le")
@@ -282,7 +281,7 @@ def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleV
 
 
 def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, hands: SimulatedUser) -> None:
-    dues, next_on = get_app(opened).dues, get_app(opened).overview.assembly_votes().next_on
+    dues, next_on = get_app(opened).dues, get_app(opened).dues.assembly_votes().next_on
     assert next_on is not None
     lines = dues.scale_detail().scales[0].lines
     dues.save_scale(SaveScale(name="Après", effective_on=next_on.replace(day=1), lines=lines))

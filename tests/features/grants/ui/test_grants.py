@@ -162,10 +162,8 @@ def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
     assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
     hands.press("Return")
     assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
-    tabs = opened.current_page().tabs  # type: ignore[union-attr]
-    assert not tabs.isVisible()
     hands.press("Esc")
-    assert (view.list.table.hasFocus(), tabs.isVisible()) == (True, True)
+    assert (view.list.table.hasFocus(), view.list.isVisible()) == (True, True)
 
 
 def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
