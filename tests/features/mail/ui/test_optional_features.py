@@ -48,7 +48,7 @@ def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(opene
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, MailPage)
-    assert (page.panel.title.text(), page.panel.family.text()) == ("Des nouvelles", "Courrier")
+    assert (page.panel.title.text(), page.panel.family.text) == ("Des nouvelles", "Courrier")
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
