@@ -2,4 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("accounting", "association", "dues", "events", "members"))
+FEATURE = Feature(package=__name__, depends_on=("association", "dues", "events", "members"))
