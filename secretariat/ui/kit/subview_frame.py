@@ -29,7 +29,7 @@ class MeetingSubview(Page):
         head = Panel("surface", margins=(24, 10, 24, 10), spacing=8)
         head.add(row((self.back, Qt.AlignmentFlag.AlignTop), (self.header, 1)))
         self.head = head
-        self.body = column(spacing=12, margins=(24, 12, 24, 16))
+        self.body = column(spacing=12, margins=(24, 12, 24, 12))
         self.setLayout(column(head, divider_line(), (self.body, 1), spacing=0))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
