@@ -204,8 +204,10 @@ def instalments(window: MainWindow) -> None:
 
 
 def duplicate_a_training(window: MainWindow) -> None:
-    find_training(window)
-    window.current_page().repeat_record()
+    page, detail = find_training(window)
+    page.show_record(detail.row.id)
+    settle(window)
+    page.repeat_record()
 
 
 def a_note(window: MainWindow) -> None:
