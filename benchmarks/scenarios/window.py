@@ -15,7 +15,8 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
-from secretariat.core.routes import DuesRoute, LiveMeetingRoute
+from secretariat.core.routes import DuesRoute
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.hookspecs.window import PAGES
 from secretariat.ui.shell.main_window import MainWindow
 

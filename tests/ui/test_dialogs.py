@@ -10,15 +10,8 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.routes import (
-    CallMissingDuesRoute,
-    DuesScalesRoute,
-    MeetingRoute,
-    MeetingStep,
-    MembersImportRoute,
-    NewCampaignRoute,
-    StatutesRoute,
-)
+from secretariat.core.routes import MembersImportRoute, StatutesRoute
+from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
@@ -44,6 +37,7 @@ from secretariat.features.mail.ui.shared.message_dialogs import (
 )
 from secretariat.features.meetings.minute_book.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
@@ -51,15 +45,18 @@ from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, Erra
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
-from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
-from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.member_directory.ui.import_wizard import MemberImportWizard
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
-from secretariat.features.member_directory.ui.merge_dialog import MergeDialog, open_merge_dialog
-from secretariat.features.member_directory.ui.merge_target_picker import MergeTargetPicker
-from secretariat.features.member_directory.ui.timeline_entry_viewer import TimelineEntryDialog
-from secretariat.features.member_directory.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
+from secretariat.features.member_directory.ui.merge_dialogs import (
+    MergeDialog,
+    MergeTargetPicker,
+    UnmergeDialog,
+    open_merge_dialog,
+    open_unmerge_dialog,
+)
+from secretariat.features.member_directory.ui.timeline import TimelineEntryDialog
 from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.routes import NewsletterRoute

@@ -141,11 +141,21 @@ from secretariat.features.meetings.voting.commands import (
 )
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
-from secretariat.features.members.commands import SaveCustomField
-from secretariat.features.members.commands.add_edit_member import AddMember, SetHeadcount
-from secretariat.features.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
-from secretariat.features.members.commands.contacts_and_member_settings import AddConsent, AddContact, SaveList
-from secretariat.features.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit
+from secretariat.features.members.commands import (
+    AddConsent,
+    AddContact,
+    AddMember,
+    AdmitMembers,
+    BulkChange,
+    ChangeState,
+    NewAddress,
+    NewConsent,
+    NewContact,
+    Readmit,
+    SaveCustomField,
+    SaveList,
+    SetHeadcount,
+)
 from secretariat.features.members.models import Category, College, Contact, CustomField, Party
 from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock

@@ -8,8 +8,9 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.core.routes import DuesRoute, LiveMeetingRoute
+from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.shell.main_window import MainWindow

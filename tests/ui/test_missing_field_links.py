@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.core.routes import MeetingRoute, OfficerDetailsRoute, SendConvocationRoute
+from secretariat.core.routes import OfficerDetailsRoute
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.routes import MeetingRoute, SendConvocationRoute
 from secretariat.features.members.queries import load_contacts
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import assembly, get_app, show

@@ -11,8 +11,9 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from secretariat import bootstrap
 from secretariat.core.registry import get_features, list_optional_features
 from secretariat.core.resources import resource_path
-from secretariat.core.routes import DataRequestsRoute, FeatureSettingsRoute, MembersRoute, PaymentsRoute
+from secretariat.core.routes import FeatureSettingsRoute, MembersRoute, PaymentsRoute
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.privacy.routes import DataRequestsRoute
 from secretariat.hookspecs.window import PAGES, Tab
 from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
 from secretariat.ui.shell.help_and_about_dialogs import HelpDialog, read_help_page

@@ -9,22 +9,26 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog
 
-from secretariat.core import routes
 from secretariat.core.routes import (
-    DecisionsRoute,
-    MeetingRoute,
-    MeetingStep,
+    DeleteDemonstrationRoute,
+    EventRoute,
+    MemberRoute,
+    NewPaymentRoute,
     PreviousPageRoute,
     ReopenFileRoute,
     Route,
     WindowRoute,
 )
 from secretariat.features.charters.service import ChartersService
+from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
+from secretariat.features.member_directory.routes import MessageListedMembersRoute
 from secretariat.features.members.rules import Channel
 from secretariat.features.press.service import PressService
 from secretariat.features.related_members.routes import RelatedVotersRoute
@@ -43,7 +47,7 @@ def _all(kind: type[Route]) -> list[type[Route]]:
 ROUTES = [
     route_type
     for route_type in _all(Route)
-    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, routes.DeleteDemonstrationRoute)
+    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, DeleteDemonstrationRoute)
 ]
 
 
@@ -57,7 +61,7 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "party_id": app.overview.rows()[0].id,
         "event_id": app.events.year_rows(app.clock.today(str(app.zone)).year)[0].id,
         "meeting_id": next(meeting.id for meeting in app.meetings.meetings() if not meeting.is_past),
-        "mailing_id": write_to(app, Channel.EMAIL) if kind is routes.MailingRoute else 0,
+        "mailing_id": write_to(app, Channel.EMAIL) if kind is MailingRoute else 0,
         "year": app.association.period().year,
         "payment_ids": tuple(payment.id for payment in app.dues.payments()[:1]),
         "pledge_id": app.service(ChartersService).charters()[0].id,
@@ -86,7 +90,7 @@ def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Simulated
         assert dialogs
     else:
         # A message to the members of the list goes on to the desk where it is written.
-        shown = "writing" if isinstance(route, routes.MessageListedMembersRoute) else get_page_key(route)
+        shown = "writing" if isinstance(route, MessageListedMembersRoute) else get_page_key(route)
         assert opened.current_page() is opened.page(shown)
     for dialog in dialogs:
         dialog.close()
@@ -132,10 +136,10 @@ def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
 @pytest.mark.parametrize(
     "route",
     [
-        routes.MemberRoute(999_999),
-        routes.MemberDuesRoute(999_999),
-        routes.NewPaymentRoute(999_999),
-        routes.EventRoute(999_999),
+        MemberRoute(999_999),
+        MemberDuesRoute(999_999),
+        NewPaymentRoute(999_999),
+        EventRoute(999_999),
     ],
 )
 @pytest.mark.leaves_home

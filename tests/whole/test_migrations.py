@@ -61,6 +61,9 @@ FROZEN = {
     "0024_statutes_evoting_signed_minutes.py": "ef5e3988878a3124",
     "0025_notes_tickets_privacy.py": "a464f0c4b75fc44a",
     "0026_reports_grants_projects_press.py": "e4b7ae8c62fe67d2",
+    "0027_quorum_members.py": "82dfa771f1288de9",
+    "0028_enabled_features.py": "8d777113c5410d93",
+    "0029_actions_become_tasks.py": "00722b8e19aaf195",
 }
 
 

@@ -13,16 +13,14 @@ import secretariat.features.bank.cli
 import secretariat.features.dues.cli.scales_and_headcounts
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
-import secretariat.features.member_directory.cli.lists_and_filters
+import secretariat.features.member_directory.cli
 import secretariat.features.member_directory.ui.import_column_mapping
 import secretariat.features.members.importing.apply_import
 import secretariat.features.members.importing.member_builder
 import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.edit_member
-import secretariat.features.members.service.bulk_change
-import secretariat.features.members.service.categories_and_colleges
-import secretariat.features.members.service.custom_fields
-import secretariat.features.members.service.saved_lists
+import secretariat.features.members.service.bulk_changes
+import secretariat.features.members.service.categories_fields_and_lists
 import secretariat.features.newsletter.service
 import secretariat.formats.workbook_writer
 from secretariat.core.text_normalization import (
@@ -53,16 +51,16 @@ ALLOWED = {
     secretariat.core.text_normalization: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli: 1,
-    secretariat.features.member_directory.cli.lists_and_filters: 1,
+    secretariat.features.member_directory.cli: 1,
     secretariat.features.dues.cli.scales_and_headcounts: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_writer: 1,
     secretariat.features.members.mutations.edit_member: 1,
     secretariat.features.members.mutations.bulk_insert: 2,
-    secretariat.features.members.service.bulk_change: 3,
-    secretariat.features.members.service.categories_and_colleges: 1,
-    secretariat.features.members.service.saved_lists: 1,
-    secretariat.features.members.service.custom_fields: 2,
+    secretariat.features.members.service.bulk_changes: 3,
+    secretariat.features.members.service.categories_fields_and_lists: 1,
+    secretariat.features.members.service.categories_fields_and_lists: 1,
+    secretariat.features.members.service.categories_fields_and_lists: 2,
     secretariat.features.members.importing.apply_import: 1,
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_directory.ui.import_column_mapping: 1,

@@ -7,8 +7,8 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import AccountingRoute
 from secretariat.features.accounting import FEATURE
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS

@@ -7,8 +7,9 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import FeatureSettingsRoute, IdentitySettingsRoute, SignatoriesRoute
+from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
+from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.routes import ComposerRoute, Route
+from secretariat.core.routes import Route
+from secretariat.features.mail.routes import ComposerRoute
 
 
 @dataclass(frozen=True)

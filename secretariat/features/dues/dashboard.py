@@ -14,20 +14,18 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     join_details,
 )
-from secretariat.core.routes import (
+from secretariat.core.routes import DuesRoute, NewPaymentRoute, Route
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
-    DuesRoute,
     HeadcountsRoute,
     LateDuesRoute,
     NewCampaignRoute,
     NewDepositSlipRoute,
-    NewPaymentRoute,
-    Route,
     SendDuesCallRoute,
     SendFormalNoticeRoute,
     SendRemindersRoute,
 )
-from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
 from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques

@@ -8,18 +8,16 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import (
-    ComposerRoute,
-    DuesRoute,
+from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
+from secretariat.features.association.hookspecs import HAS_AMOUNTS
+from secretariat.features.dues import FEATURE
+from secretariat.features.dues.routes import (
     DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
     NewCampaignRoute,
     NewDepositSlipRoute,
-    NewPaymentRoute,
-    PaymentsRoute,
     RequestHeadcountsRoute,
-    Route,
     SendDuesCallRoute,
     SendDuesCertificatesRoute,
     SendDuesCorrectionsRoute,
@@ -27,10 +25,9 @@ from secretariat.core.routes import (
     SendReceiptsRoute,
     SendRemindersRoute,
 )
-from secretariat.features.association.hookspecs import HAS_AMOUNTS
-from secretariat.features.dues import FEATURE
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import LISTED_PAYMENTS, WRITE_OFF_DEBTS, ListedPayments
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem

@@ -7,13 +7,14 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import MemberDuesRoute, Route
+from secretariat.core.routes import Route
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     has_cancelled_invoice,
     has_debt_changed,
     has_new_headcounts,
     has_reversed_payment,
 )
+from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.dues.service.campaigns import check_no_concurrent_reminders, on_calls_sent
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,

@@ -15,14 +15,10 @@ from secretariat.core.locale_formatting import (
     format_money,
     join_details,
 )
-from secretariat.core.routes import (
-    LateDuesRoute,
-    PaymentRoute,
-    Route,
-    SendRemindersRoute,
-)
+from secretariat.core.routes import Route
 from secretariat.features.dues.models import Payment
 from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.routes import LateDuesRoute, PaymentRoute, SendRemindersRoute
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.members.models import (

@@ -10,21 +10,19 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, ngettext
-from secretariat.core.routes import (
-    CalendarRoute,
-    ComposerRoute,
-    EventListRoute,
-    EventRoute,
-    EventSettingsRoute,
-    EventsRoute,
-    NewEventRoute,
-    WriteToParticipantsRoute,
-)
+from secretariat.core.routes import EventRoute, EventsRoute, NewEventRoute
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
+from secretariat.features.events.routes import (
+    CalendarRoute,
+    EventListRoute,
+    EventSettingsRoute,
+    WriteToParticipantsRoute,
+)
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import (

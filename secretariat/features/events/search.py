@@ -18,16 +18,14 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     join_details,
 )
-from secretariat.core.routes import (
-    EventRoute,
-    WriteToParticipantsRoute,
-)
+from secretariat.core.routes import EventRoute
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.queries.tickets import load_registration_balances
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.hookspecs.palette import PaletteSuggestion

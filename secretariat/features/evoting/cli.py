@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path
 from secretariat.cli.console import echo, echo_error, echo_saved
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.features.evoting.service import EvotingService
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.evoting.service import EvotingService
+
 
 _TOOLS = ("belenios", "balotilo", "limesurvey", "form", "table")
 
@@ -52,7 +56,7 @@ def write_voters(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.evoting.rules.voter_list_export import VotingTool
 
     target = check_output_path(arguments.target)
-    context.app.service(EvotingService).write_voters(
+    _get_service(context.app).write_voters(
         context.app.meetings.find(arguments.reference), VotingTool(arguments.tool), target
     )
     echo_saved(target, as_json=False)
@@ -64,7 +68,7 @@ def show_questions(context: CommandContext, arguments: Any) -> None:
 
     echo(
         format_poll_questions(
-            context.app.service(EvotingService).load_import_context(_prepare_meeting(context, arguments)).open_polls
+            _get_service(context.app).load_import_context(_prepare_meeting(context, arguments)).open_polls
         ).rstrip()
     )
 
@@ -85,7 +89,7 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
 
     files = tuple(open_votes(Path(name)) for name in arguments.files)
     meeting_id = _prepare_meeting(context, arguments)
-    voting_context = context.app.service(EvotingService).load_import_context(meeting_id)
+    voting_context = _get_service(context.app).load_import_context(meeting_id)
     counted_as = VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC
     answers = VoteImportOptions(counted_as=counted_as, replaces=arguments.replace, is_confirmed=arguments.confirm)
     analysis = preview_vote_import(voting_context, files, answers)
@@ -103,7 +107,7 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
                 _("Line {line}, {voter}", line=line.id, voter=line.who or "—") + f" · {format_ballot_status(line)}"
             )
     if not arguments.dry_run:
-        context.app.service(EvotingService).import_online_votes(
+        _get_service(context.app).import_online_votes(
             ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers)
         )
     elif analysis.obstacle is not None:
@@ -113,3 +117,9 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
             (format_turnout(analysis.voter_count, analysis.votes), *(box.poll.name for box in analysis.boxes_to_record))
         )
     )
+
+
+def _get_service(app: Application) -> EvotingService:
+    from secretariat.features.evoting.service import EvotingService  # --help must not load the database
+
+    return app.service(EvotingService)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import MeetingStep
 from secretariat.features.evoting import FEATURE, VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.routes import OnlineVotingRoute
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand

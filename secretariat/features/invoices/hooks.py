@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueActionsBuilder
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.routes import InvoicesRoute, SendInvoicesRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.routes import ComposerRoute, DuesRoute
+from secretariat.core.routes import DuesRoute
+from secretariat.features.mail.routes import ComposerRoute
 
 
 @dataclass(frozen=True)

@@ -11,8 +11,9 @@ from secretariat.features.mail.hookspecs import MailingKind
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.core.routes import ComposerRoute, Route
+    from secretariat.core.routes import Route
     from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.features.mail.routes import ComposerRoute
     from secretariat.features.mail.text.template_engine import MergeField, TemplateType
 
 MAX_SAMPLE_RECIPIENTS = 200

@@ -6,11 +6,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import (
-    FailedDeliveriesRoute,
-    LettersToPostRoute,
-    MailRoute,
-)
+from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailRoute
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.hookspecs.dashboard import (

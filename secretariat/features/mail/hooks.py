@@ -8,9 +8,9 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.features.mail.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorker
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem

@@ -35,8 +35,11 @@ from secretariat.features.mail.rules import (
 )
 from secretariat.features.mail.rules.smtp import classify_bounce, is_unknown_recipient_reply
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
-from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
+from secretariat.features.members.queries.addressees import (
+    DUES_RECIPIENT_ROLES,
+    LETTER_RECIPIENT_ROLES,
+    load_addressees,
+)
 from secretariat.features.members.rules import Channel, ContactRoleKind
 
 TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"

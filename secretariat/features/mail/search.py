@@ -13,11 +13,9 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_long_date,
 )
-from secretariat.core.routes import (
-    MailingRoute,
-)
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.hookspecs.search import (
     SearchEntry,
     SearchEntrySource,

@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.registry import get_features
-from secretariat.core.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.association.queries import load_stationery
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS, MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
+from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, build_addressee
 from secretariat.features.mail.rules import StaleReason
 from secretariat.features.mail.stale_mail import have_memberships_ended

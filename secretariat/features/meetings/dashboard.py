@@ -10,15 +10,7 @@ from typing import TYPE_CHECKING
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
-from secretariat.core.routes import (
-    CommitteesRoute,
-    DecisionsRoute,
-    LiveMeetingRoute,
-    MeetingRoute,
-    MeetingsRoute,
-    MeetingStep,
-    StatutesRoute,
-)
+from secretariat.core.routes import CommitteesRoute, MeetingsRoute, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
@@ -27,6 +19,7 @@ from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS

@@ -9,29 +9,28 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import (
-    AttendanceSheetRoute,
-    CertifiedExtractRoute,
-    ComposerRoute,
-    DecisionsRoute,
-    LiveMeetingRoute,
-    MeetingRoute,
-    MeetingsRoute,
-    MeetingStep,
-    MinuteBookRoute,
-    NewMeetingRoute,
-    SendConvocationRoute,
-    SendMinutesRoute,
-    StatuteSettingsRoute,
-    StatutesRoute,
-)
+from secretariat.core.routes import MeetingsRoute, StatutesRoute
 from secretariat.features.association.hookspecs import STATUTE_CHANGES
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
 from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.meetings import FEATURE
+from secretariat.features.meetings.routes import (
+    AttendanceSheetRoute,
+    CertifiedExtractRoute,
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MeetingRoute,
+    MeetingStep,
+    MinuteBookRoute,
+    NewMeetingRoute,
+    SendConvocationRoute,
+    SendMinutesRoute,
+    StatuteSettingsRoute,
+)
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,

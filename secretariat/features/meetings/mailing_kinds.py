@@ -8,7 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import MeetingRoute, Route
+from secretariat.core.routes import Route
 from secretariat.features.association.queries import load_stationery
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
@@ -18,6 +18,7 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.approval_sync import check_mailed_minutes_current
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.service.convocations import (
     check_convocation_mailing,

@@ -18,11 +18,7 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     join_details,
 )
-from secretariat.core.routes import (
-    MeetingRoute,
-    MeetingStep,
-    StatutesRoute,
-)
+from secretariat.core.routes import StatutesRoute
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from secretariat.features.association.models import StatuteText
 from secretariat.features.association.queries import load_enabled_features
@@ -33,6 +29,7 @@ from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.queries import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.text import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution

@@ -11,13 +11,8 @@ from typing import TYPE_CHECKING
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import (
-    ApplicantsRoute,
-    DuplicatesRoute,
-    MembersImportRoute,
-    MembersRoute,
-    UnreachableMembersRoute,
-)
+from secretariat.core.routes import MembersImportRoute, MembersRoute
+from secretariat.features.member_directory.routes import ApplicantsRoute, DuplicatesRoute, UnreachableMembersRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules import State

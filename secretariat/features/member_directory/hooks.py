@@ -8,22 +8,19 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import (
+from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
+from secretariat.features.member_directory import FEATURE
+from secretariat.features.member_directory.routes import (
     ApplicantsRoute,
-    ComposerRoute,
-    CustomFieldsRoute,
     DuplicatesRoute,
-    MembersImportRoute,
-    MembersRoute,
     MessageListedMembersRoute,
-    NewMemberRoute,
     NewSavedListRoute,
     PrintCardsRoute,
     PrintLabelsRoute,
-    WriteToMembersRoute,
 )
-from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.member_directory import FEATURE
+from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -43,9 +40,9 @@ if TYPE_CHECKING:
 
 
 def _add_commands(commands: Any) -> None:
-    from secretariat.features.member_directory.cli import members
+    from secretariat.features.member_directory import cli
 
-    members.add_commands(commands)
+    cli.add_commands(commands)
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands), order=10)

@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.member_directory import queries
 from secretariat.features.member_directory.rows import MemberRow
-from secretariat.features.members.importing.consent_cells import format_consent_cells
+from secretariat.features.members.importing.cell_parsers import format_consent_cells
 from secretariat.features.members.importing.existing_member_values import (
     MAX_IDS_IN_QUERY,
     ExistingMember,

@@ -46,8 +46,8 @@ from secretariat.features.members.models import (
     PartyAddress,
     PartyMerge,
 )
-from secretariat.features.members.mutations.edit_member import end_role
-from secretariat.features.members.mutations.rename_and_convert_party import (
+from secretariat.features.members.mutations.edit_member import (
+    end_role,
     set_former_names,
     update_name_references,
     update_party_names,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_table
@@ -13,7 +13,10 @@ from secretariat.core.locale_formatting import format_list, format_short_date, f
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.commands import SaveTender
-from secretariat.features.newsletter.service import NewsletterService
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.features.newsletter.service import NewsletterService
 
 
 def add_commands(commands: Any) -> None:
@@ -42,7 +45,7 @@ def add_commands(commands: Any) -> None:
 
 def show_newsletter(context: CommandContext, arguments: Any) -> None:
     """Print a week's newsletter: its state, reader counts, dates and calls for tenders."""
-    issue = context.app.service(NewsletterService).issue(_parse_week(context, arguments))
+    issue = _get_service(context.app).issue(_parse_week(context, arguments))
     if arguments.json:
         echo_json(issue)
         return
@@ -77,7 +80,7 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
     """
     app = context.app
     letters = (
-        app.service(NewsletterService)
+        _get_service(app)
         .letters(_parse_week(context, arguments))
         .without_bounced_addresses(app.outbox.bounced_addresses())
     )
@@ -117,7 +120,7 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
 
 def add_tender(context: CommandContext, arguments: Any) -> None:
     """Add a call for tenders to the newsletter and print how many readers it concerns."""
-    newsletter = context.app.service(NewsletterService)
+    newsletter = _get_service(context.app)
     until = parse_date(arguments.until, DateTense.COMING, context.app.today) if arguments.until else None
     tender_id = newsletter.save_tender(
         SaveTender(title=arguments.title, link=arguments.link, answer_by=until, domains=tuple(arguments.domain))
@@ -131,3 +134,9 @@ def add_tender(context: CommandContext, arguments: Any) -> None:
 
 def _parse_week(context: CommandContext, arguments: Any) -> Any:
     return parse_date(arguments.week, DateTense.EITHER, context.app.today) if arguments.week else None
+
+
+def _get_service(app: Application) -> NewsletterService:
+    from secretariat.features.newsletter.service import NewsletterService  # --help must not load the database
+
+    return app.service(NewsletterService)

@@ -30,8 +30,7 @@ from secretariat.features.meetings.queries.members_to_convene import load_conven
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_joined_members
-from secretariat.features.members.queries.addressees import build_addressee, load_addressees
-from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.queries.addressees import MemberEmailResolver, build_addressee, load_addressees
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import ContactRoleKind, Purpose, State
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.routes import MailRoute
+from secretariat.features.mail.routes import MailRoute
 
 
 class NewsletterRoute(MailRoute):

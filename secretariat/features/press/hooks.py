@@ -7,9 +7,9 @@ from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import ComposerRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.press import FEATURE
 from secretariat.features.press.routes import NewPressReleaseRoute, PressRoute, SendPressReleaseRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.routes import ComposerRoute, MailRoute
+from secretariat.features.mail.routes import ComposerRoute, MailRoute
 
 
 @dataclass(frozen=True)

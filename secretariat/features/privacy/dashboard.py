@@ -7,10 +7,7 @@ from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import (
-    DataRequestsRoute,
-    PeopleToEraseRoute,
-)
+from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute
 from secretariat.features.privacy.rows import PrivacyReminders
 from secretariat.hookspecs.dashboard import (
     TodoItem,

@@ -7,7 +7,7 @@ from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import MeetingStep
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.features.related_members import FEATURE
 from secretariat.features.related_members.routes import RelatedVotersRoute

@@ -7,9 +7,10 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.routes import YearPortraitRoute, YearReportRoute
+from secretariat.core.routes import YearReportRoute
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES
 from secretariat.features.reports import FEATURE
+from secretariat.features.reports.routes import YearPortraitRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS

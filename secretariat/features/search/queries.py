@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date, format_money, format_short_day_month, join_details
-from secretariat.core.routes import EventRoute, MeetingRoute, MemberRoute, Route
+from secretariat.core.routes import EventRoute, MemberRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import attachment_text
 from secretariat.db.change_journal import journal_change, journal_entry
@@ -29,6 +29,7 @@ from secretariat.features.events.rows import format_ticket_balance
 from secretariat.features.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_phone
-from secretariat.core.routes import MeetingRoute, MeetingStep, MinutesQuote, Route
+from secretariat.core.routes import Route
 from secretariat.core.search_excerpts import (
     HighlightedText,
     build_excerpt,
@@ -16,6 +16,7 @@ from secretariat.core.search_excerpts import (
     split_sentences,
 )
 from secretariat.core.search_query import SearchQuery
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinutesQuote
 from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.search import SearchEntry, SearchGroup
 

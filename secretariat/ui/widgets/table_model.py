@@ -2,20 +2,212 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from array import array
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import compress
+from itertools import accumulate, chain, compress
 from operator import and_, is_not
 from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersistentModelIndex, Qt, Signal
 
-from secretariat.core.text_normalization import search_key
+from secretariat.core.text_normalization import parse_search_terms, search_key
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_groups import GroupFunction, TableGroups
-from secretariat.ui.widgets.table_search import FIRST_SCREEN, LARGE_TABLE_ROWS, TableSearch
-from secretariat.ui.widgets.table_sorting import TableSorter
+from secretariat.ui.widgets.table_column import SortKeyCache, TableColumn
+
+GroupFunction = Callable[[Any], tuple[Any, str]]
+
+
+class TableGroups:
+    """Group table rows. A line is a row index, or a negative number (from -1 down) for a heading."""
+
+    def __init__(self, group: GroupFunction | None) -> None:
+        self.group = group
+        self.titles: list[str] = []
+        self._collapsed: set[str] = set()
+
+    def set_group(self, group: GroupFunction | None) -> None:
+        """Set the grouping function, or None for no groups, and expand all groups."""
+        self.group = group
+        self._collapsed.clear()
+
+    @property
+    def has_collapsed(self) -> bool:
+        return bool(self._collapsed)
+
+    def is_collapsed(self, title: str) -> bool:
+        return title in self._collapsed
+
+    def set_collapsed(self, title: str, is_collapsed: bool) -> bool:
+        """Collapse or expand a group, and return whether its state changed."""
+        if (title in self._collapsed) == is_collapsed:
+            return False
+        (self._collapsed.add if is_collapsed else self._collapsed.discard)(title)
+        return True
+
+    def title(self, line: int) -> str | None:
+        """Return the title of a heading line, or None for a row."""
+        return self.titles[-line - 1] if line < 0 else None
+
+    def build_lines(self, indices: list[int], rows: Sequence[Any]) -> list[int]:
+        """Return the table's lines: each heading, followed by its row indices unless it is collapsed.
+
+        Without grouping, returns ``indices`` unchanged.
+        """
+        self.titles = []
+        if self.group is None:
+            return indices
+        lines: list[int] = []
+        for title, members in self._group_indices(indices, rows):
+            self.titles.append(title)
+            lines.append(-len(self.titles))
+            if title not in self._collapsed:
+                lines.extend(members)
+        return lines
+
+    def _group_indices(self, indices: Iterable[int], rows: Sequence[Any]) -> list[tuple[str, list[int]]]:
+        assert self.group is not None
+        groups: dict[str, tuple[Any, list[int]]] = {}
+        for index in indices:
+            order, title = self.group(rows[index])
+            groups.setdefault(title, (order, []))[1].append(index)
+        return [(title, members) for title, (_order, members) in sorted(groups.items(), key=lambda item: item[1][0])]
+
+
+FIRST_SCREEN = 60
+LARGE_TABLE_ROWS = 4000
+_SEARCH_STEP = 2000
+
+
+class TableSearch:
+    """Search rows, identified by their index in :attr:`keys`. A key must contain every word."""
+
+    def __init__(self) -> None:
+        self.keys: list[str] = []
+        self.words: tuple[str, ...] = ()
+        self._text = b""
+        self._starts = array("Q")
+
+    def set_keys(self, keys: list[str]) -> None:
+        """Set the search keys of the rows.
+
+        For a large table they are also joined into one text, in which a rare word is found without visiting each row.
+        """
+        self.keys = keys
+        is_large = len(keys) > LARGE_TABLE_ROWS
+        # Use bytes: one non-Latin character would make the whole string two or four times larger.
+        self._text = _to_ascii("\n".join(keys)) if is_large else b""
+        self._starts = array("Q", accumulate((len(key) + 1 for key in keys), initial=0) if is_large else ())
+
+    def set_query(self, text: str) -> tuple[bool, bool]:
+        """Set the search text; return (whether the words changed, whether they can only match fewer rows)."""
+        words, before = parse_search_terms(text), self.words
+        self.words = words
+        return words != before, bool(before) and all(any(old in new for new in words) for old in before)
+
+    def find_matches(self, pool: Sequence[int]) -> list[int]:
+        """Return the row indices in ``pool`` that contain every word, in the same order."""
+        matches: list[int] | Sequence[int] = pool
+        keys = self.keys
+        for word in sorted(self.words, key=len, reverse=True):
+            matches = [index for index in matches if word in keys[index]]
+        return matches if isinstance(matches, list) else list(matches)
+
+    def find_first_screenful(self, pool: Sequence[int]) -> list[int]:
+        """Return the first screenful of matching indices. A shorter result holds all the matches."""
+        rare = self._find_rare_candidates(max(self.words, key=len))
+        if rare is not None:
+            wanted = set(self.find_matches(rare))
+            return [index for index in pool if index in wanted] if wanted else []
+        first: list[int] = []
+        for start in range(0, len(pool), _SEARCH_STEP):
+            first += self.find_matches(pool[start : start + _SEARCH_STEP])
+            if len(first) >= FIRST_SCREEN:
+                return first[:FIRST_SCREEN]
+        return first
+
+    def _find_rare_candidates(self, word: str) -> list[int] | None:
+        """Return the rows that may contain a word, or None if they fill a screen.
+
+        They are only candidates, because non-ASCII characters are not distinguished.
+        """
+        matches: list[int] = []
+        needle = _to_ascii(word)
+        offset = self._text.find(needle)
+        while offset >= 0:
+            if len(matches) == FIRST_SCREEN - 1:
+                return None
+            matches.append(bisect_right(self._starts, offset) - 1)
+            offset = self._text.find(needle, self._starts[matches[-1] + 1])
+        return matches
+
+
+def _to_ascii(text: str) -> bytes:
+    return text.encode("ascii", "replace")
+
+
+_SORT_STEP = 10_000
+
+
+class TableSorter:
+    """Cache sort orders as lists of row indices. Rows without a key come last in both directions."""
+
+    def __init__(self, columns: Sequence[TableColumn]) -> None:
+        self._columns = {column.key: column for column in columns}
+        self._rows: Sequence[Any] = ()
+        self._orders: dict[str, tuple[list[int], int]] = {}
+
+    def set_rows(self, rows: Sequence[Any]) -> None:
+        """Replace the rows and clear the cached orders."""
+        self._rows = rows
+        self._orders = {}
+
+    def get_order(self, sort: tuple[str, bool] | None) -> list[int]:
+        """Return the row indices sorted by (column key, is descending), or in original order for None."""
+        if sort is None:
+            return list(range(len(self._rows)))
+        key, descending = sort
+        if key not in self._orders:
+            for _step in self._sort_in_steps(self._columns[key]):
+                pass
+        order, filled = self._orders[key]
+        return [*order[filled - 1 :: -1], *order[filled:]] if descending and filled else order
+
+    def presort(self) -> Iterator[None]:
+        """Precompute the orders of the columns visible by default, yielding after each short step."""
+        for column in self._columns.values():
+            if column.is_sortable and not column.is_hidden and column.key not in self._orders:
+                yield from self._sort_in_steps(column)
+
+    def _sort_in_steps(self, column: TableColumn) -> Iterator[None]:
+        """Compute a column's ascending order, and the number of leading rows that have a key."""
+        rows, orders, keys = self._rows, self._orders, list[Any]()
+        key_of = column.sort or column.value
+        key_cache = SortKeyCache(column)
+        for start in range(0, len(rows), _SORT_STEP):
+            part = rows[start : start + _SORT_STEP]
+            keys += map(key_of, part) if key_of else map(key_cache.__getitem__, map(column.text, part))
+            yield
+        distinct = set(keys)
+        empty = [index for index, key in enumerate(keys) if key is None] if None in distinct else []
+        distinct.discard(None)
+        yield
+        if len(distinct) * 4 > len(keys):
+            filled = [index for index, key in enumerate(keys) if key is not None] if empty else list(range(len(keys)))
+            for start in range(0, len(filled), _SORT_STEP):
+                filled[start : start + _SORT_STEP] = sorted(filled[start : start + _SORT_STEP], key=keys.__getitem__)
+                yield
+            filled.sort(key=keys.__getitem__)  # only merges the sorted runs
+        else:
+            # Few distinct keys (towns, statuses, years), so sort only the keys and bucket the rows.
+            buckets: dict[Any, list[int]] = {key: [] for key in sorted(distinct)}
+            buckets[None] = []
+            for index, key in enumerate(keys):
+                buckets[key].append(index)
+            filled = [*chain.from_iterable(buckets.values())][: len(keys) - len(empty)]
+        orders[column.key] = filled + empty, len(filled)
+
 
 Predicate = Callable[[Any], bool]
 

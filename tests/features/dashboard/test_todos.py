@@ -12,18 +12,11 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from secretariat.core.i18n import set_language
-from secretariat.core.routes import (
-    EventRoute,
-    LiveMeetingRoute,
-    MeetingRoute,
-    MeetingStep,
-    SendDuesCallRoute,
-    SendFormalNoticeRoute,
-    SendRemindersRoute,
-)
+from secretariat.core.routes import EventRoute
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, compute_membership_period
 from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
 from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
+from secretariat.features.dues.routes import SendDuesCallRoute, SendFormalNoticeRoute, SendRemindersRoute
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
@@ -38,6 +31,7 @@ from secretariat.features.meetings.dashboard import (
     iter_meeting_dates,
     iter_minutes_todos,
 )
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
 from secretariat.features.member_directory.dashboard import MemberFigures, compute_member_figures, iter_member_todos

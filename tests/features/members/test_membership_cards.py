@@ -7,9 +7,8 @@ from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.core.signed_qr_codes import has_valid_signature
-from secretariat.features.members.cards_service import CardsService
+from secretariat.features.members.cards_service import CardsService, build_membership_card
 from secretariat.features.members.commands import AddContact, NewContact
-from secretariat.features.members.membership_card_content import build_membership_card
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare
 

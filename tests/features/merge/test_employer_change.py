@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.queries.addressees import MemberEmailResolver
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
 from secretariat.features.merge.rules import ContactChangeError

@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MeetingRoute, MemberJournalRoute, MemberRoute
+from secretariat.core.routes import MemberJournalRoute, MemberRoute
 from secretariat.db.attachments import attachment, attachment_text
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
@@ -23,6 +23,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.members.commands import AddMember, EditMember, NewContact, SaveCategory
 from secretariat.features.members.models import Party
 from secretariat.features.search.rules import MatchQuality

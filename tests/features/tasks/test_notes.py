@@ -12,9 +12,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, StaleRecordError, UserError, ValidationError
-from secretariat.core.routes import PaymentRoute
 from secretariat.db.attachments import AttachmentTooLargeError
 from secretariat.features.dues.commands import RecordDebtorNote, RecordPayment
+from secretariat.features.dues.routes import PaymentRoute
 from secretariat.features.member_directory.rows import MemberTimelineTopic
 from secretariat.features.members.commands import AddContact, EditContact, EditMember, NewContact
 from secretariat.features.tasks.commands import AddNote, EditNote, SaveTask

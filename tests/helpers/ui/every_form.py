@@ -15,23 +15,14 @@ import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
-from secretariat.core.routes import (
-    AccountingRoute,
-    CommitteesRoute,
-    DataRequestsRoute,
-    DuesRoute,
-    FailedDeliveriesRoute,
-    HeadcountsRoute,
-    LateDuesRoute,
-    LiveMeetingRoute,
-    NewCampaignRoute,
-    PersonalDataRoute,
-)
+from secretariat.core.routes import CommitteesRoute, DuesRoute
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
@@ -55,11 +46,13 @@ from secretariat.features.grants.ui.forms import (
     open_grant_step_form,
 )
 from secretariat.features.invoices.ui import build_invoice_form
+from secretariat.features.mail.routes import FailedDeliveriesRoute
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.decisions_view import DecisionEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
@@ -80,8 +73,7 @@ from secretariat.features.meetings.voting.rules import enums as question_enums
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import status_and_headcount_dialogs
-from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
-from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
     open_death_dialog,
@@ -98,6 +90,7 @@ from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.press.ui import PressContactList, PressCoverageList, PressReleaseList
+from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog

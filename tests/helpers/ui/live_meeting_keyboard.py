@@ -13,11 +13,11 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.db.store import Store
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState

@@ -5,8 +5,8 @@ from __future__ import annotations
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.routes import MailRoute
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.members.rules import Channel

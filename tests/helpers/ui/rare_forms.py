@@ -9,10 +9,12 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.routes import AccountingRoute, DuesRoute, PaymentRoute
+from secretariat.core.routes import DuesRoute
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.ui.export_and_lock_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.routes import PaymentRoute
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.ui.due_and_payment_side_forms import (

@@ -8,34 +8,31 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.routes import (
-    AccountingRoute,
     AllTasksRoute,
     BankLinesRoute,
     CommitteeRoute,
     CommitteesRoute,
-    DataRequestsRoute,
-    DecisionsRoute,
     DuesRoute,
-    DuesScalesRoute,
-    HeadcountsRoute,
     HomeRoute,
-    LateDuesRoute,
-    LiveMeetingRoute,
-    MailRoute,
-    MeetingRoute,
-    MeetingStep,
     MembersRoute,
-    MinuteBookRoute,
-    NewDepositSlipRoute,
     PaymentsRoute,
-    PersonalDataRoute,
-    SendConvocationRoute,
     StatutesRoute,
     YearReportRoute,
 )
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.grants.routes import GrantsRoute
+from secretariat.features.mail.routes import MailRoute
+from secretariat.features.meetings.routes import (
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MeetingRoute,
+    MeetingStep,
+    MinuteBookRoute,
+    SendConvocationRoute,
+)
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
@@ -43,6 +40,7 @@ from secretariat.features.meetings.voting.rules.enums import VotingMethod as Vot
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.press.routes import PressRoute
+from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.projects.routes import ProjectsRoute
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow

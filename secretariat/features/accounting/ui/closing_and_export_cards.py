@@ -10,14 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.routes import (
-    BankLinesRoute,
-    LateDuesRoute,
-    NewDepositSlipRoute,
-    NewPaymentRoute,
-    PaymentsRoute,
-    Route,
-)
+from secretariat.core.routes import BankLinesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.accounting.documents import get_export_extension, get_export_file_name
 from secretariat.features.accounting.documents.export_tables import AccountingTable
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
@@ -29,6 +22,7 @@ from secretariat.features.accounting.text import (
     format_journal_difference,
     format_lock_status,
 )
+from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     Pill,

@@ -16,14 +16,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_short_date
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.routes import (
-    CampaignYearRoute,
-    DuesRoute,
-    IdentitySettingsRoute,
-    LateDuesRoute,
-    PaymentsRoute,
-    Route,
-)
+from secretariat.core.routes import DuesRoute, PaymentsRoute, Route
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
@@ -42,6 +35,8 @@ from secretariat.features.accounting.ui.closing_and_export_cards import (
     find_supporting_document,
 )
 from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.routes import IdentitySettingsRoute
+from secretariat.features.dues.routes import CampaignYearRoute, LateDuesRoute
 from secretariat.formats.eml_writer import Attachment, ComposedMail, write_mail
 from secretariat.ui import theme
 from secretariat.ui.actions import act

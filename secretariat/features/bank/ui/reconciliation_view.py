@@ -15,8 +15,9 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import AccountingRoute, BankLinesRoute, MembersImportRoute, Route
+from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError

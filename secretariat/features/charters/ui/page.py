@@ -16,7 +16,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MailingRoute, MemberRoute, Route
+from secretariat.core.routes import MemberRoute, Route
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.charters.commands import RecordSignatures, SaveSignature
 from secretariat.features.charters.routes import (
@@ -42,6 +42,7 @@ from secretariat.features.charters.ui.signatories import (
     SignatoryInspector,
     build_signatory_columns,
 )
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext

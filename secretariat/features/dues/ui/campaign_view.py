@@ -12,18 +12,15 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, format_percent
-from secretariat.core.routes import (
+from secretariat.core.routes import MemberRoute, MembersRoute, NewPaymentRoute, Route
+from secretariat.db.change_feed import Changes
+from secretariat.features.dues.routes import (
     HeadcountsRoute,
-    MemberRoute,
-    MembersRoute,
-    NewPaymentRoute,
-    Route,
     SendDuesCallRoute,
     SendDuesCertificatesRoute,
     SendFormalNoticeRoute,
     SendRemindersRoute,
 )
-from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow, DueRow
 from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
 from secretariat.features.dues.rules import DuesStatus

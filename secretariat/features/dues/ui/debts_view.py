@@ -21,17 +21,9 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     format_short_money,
 )
-from secretariat.core.routes import (
-    BankLinesRoute,
-    DuesRoute,
-    MailRoute,
-    MemberRoute,
-    NewCampaignRoute,
-    NewPaymentRoute,
-    SendFormalNoticeRoute,
-    SendRemindersRoute,
-)
+from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.dues.routes import NewCampaignRoute, SendFormalNoticeRoute, SendRemindersRoute
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
 from secretariat.features.dues.rules import ZERO
@@ -49,6 +41,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
+from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status
 from secretariat.features.tasks.rows import PartyNoteRow

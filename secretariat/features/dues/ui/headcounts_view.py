@@ -12,15 +12,14 @@ from PySide6.QtWidgets import QCheckBox, QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_money, format_short_money
-from secretariat.core.routes import (
-    DuesRoute,
+from secretariat.core.routes import DuesRoute, MemberRoute
+from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.dues.routes import (
     MemberDuesRoute,
-    MemberRoute,
     NewCampaignRoute,
     RequestHeadcountsRoute,
     SendDuesCorrectionsRoute,
 )
-from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import (

@@ -8,20 +8,17 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.core.routes import (
+from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
+from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     CampaignYearRoute,
-    DuesRoute,
     DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
     MemberDuesRoute,
     NewCampaignRoute,
     NewDepositSlipRoute,
-    NewPaymentRoute,
     PaymentRoute,
-    PaymentsRoute,
-    Route,
 )
 from secretariat.features.dues.ui.campaign_view import CampaignView
 from secretariat.features.dues.ui.debts_view import DebtsView

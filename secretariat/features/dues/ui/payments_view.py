@@ -14,7 +14,8 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.routes import MemberRoute, SendReceiptsRoute
+from secretariat.core.routes import MemberRoute
+from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
 from secretariat.features.dues.rules import ZERO, PaymentMethod

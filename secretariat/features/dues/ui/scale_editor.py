@@ -19,9 +19,10 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
-from secretariat.core.routes import HeadcountsRoute, UndatedMembersRoute
+from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
+from secretariat.features.dues.routes import HeadcountsRoute
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail, ScaleDetail
 from secretariat.features.dues.rules import Prorata

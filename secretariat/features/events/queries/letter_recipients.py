@@ -14,8 +14,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.events.models import Registration
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.addressees import build_addressee
-from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.queries.addressees import MemberEmailResolver, build_addressee
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.name_parsing import split_full_name

@@ -23,8 +23,7 @@ from secretariat.features.mail.queries import PendingMessage, load_previous_mess
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
-from secretariat.features.members.queries.addressees import load_addressees
-from secretariat.features.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
+from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 

@@ -44,7 +44,7 @@ from secretariat.features.events.service.registration_and_check_in import (
     lock_event,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.rename_and_convert_party import record_rename, update_party_names
+from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 

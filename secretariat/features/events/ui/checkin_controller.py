@@ -11,10 +11,10 @@ from PySide6.QtCore import QObject, Signal
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.letter_templates import REGISTRATION
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import (
     EventCardHolder,
     EventCheckInResult,

@@ -9,7 +9,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import WriteToParticipantsRoute
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
 from secretariat.features.events.rules import EventKind, EventStatus, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.file_drop_filter import FileDropFilter
+from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 
 

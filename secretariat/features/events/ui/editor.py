@@ -16,10 +16,10 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
-from secretariat.core.routes import EventSettingsRoute
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.events.commands import CreateEvent, DuplicateEvents, EditEvent
+from secretariat.features.events.routes import EventSettingsRoute
 from secretariat.features.events.rows import EventDefaults, EventDetail, EventKindRow, EventRow, VenueRow
 from secretariat.features.events.rules import EventKind, EventMode, build_kind_key, repetition
 from secretariat.features.events.rules.repetition import WEEK, Frequency, move_to_date, move_to_next_season

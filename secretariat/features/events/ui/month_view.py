@@ -36,8 +36,7 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
-from secretariat.ui.widgets.table_groups import GroupFunction
-from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_model import GroupFunction, RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 _ENTRIES_TOP, _ENTRY_HEIGHT, _GAP = 27, 19, 3

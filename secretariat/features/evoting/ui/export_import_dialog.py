@@ -15,7 +15,6 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
@@ -26,6 +25,7 @@ from secretariat.features.evoting.ui import import_preview as evoting_text
 from secretariat.features.evoting.ui.import_preview import format_earlier_import
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
 from secretariat.features.evoting.ui.voter_export_view import VoterExportView
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
@@ -54,7 +54,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.file_drop_filter import FileDropFilter
+from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar

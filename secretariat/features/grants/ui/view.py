@@ -51,7 +51,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
+from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel

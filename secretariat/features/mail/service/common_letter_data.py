@@ -38,7 +38,7 @@ def build_card_enclosure(store: Store, association: AssociationDetail, on: date)
         return draft, {row.party_id: row for row in draft.cards}
 
     def make(party_id: int) -> tuple[MailAttachment, ...]:
-        from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
+        from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
         from secretariat.features.members.membership_card_pdf import write_card
 
         draft, rows = load_cards()

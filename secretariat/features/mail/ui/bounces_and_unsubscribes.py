@@ -14,7 +14,7 @@ from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MailingRoute
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner

@@ -10,13 +10,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import (
-    ComposerRoute,
-    FailedDeliveriesRoute,
-    LettersToPostRoute,
-    MailingRoute,
-    Route,
-)
+from secretariat.core.routes import Route
+from secretariat.features.mail.routes import ComposerRoute, FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.account_dialog import MailAccountButton, open_saved_account_dialog

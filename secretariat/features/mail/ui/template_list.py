@@ -10,8 +10,8 @@ from PySide6.QtCore import QModelIndex
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.routes import EditTemplateRoute
 from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.routes import EditTemplateRoute
 from secretariat.features.mail.templates import declare_member_letter, list_letter_templates
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.mail.ui.composer.drafts import build_template_draft_key, build_typed_text_key

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import date
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.documents.convocation_letters import build_calendar_uid, build_meeting_calendar_event
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
+from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
-from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState
+from secretariat.features.meetings.rules import ConvocationDeadline
 from secretariat.features.meetings.text import append_safety_day, explain_sending_deadline, format_article
-from secretariat.formats.icalendar_writer import CalendarEvent
 
 _STATUS_LABELS = {
     DeadlineStatus.DONE: N_("completed"),
@@ -115,28 +111,3 @@ def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
         earliest=format_long_date(second.earliest_on),
     )
     return f"{text}{article_suffix}."
-
-
-def build_calendar_entries(
-    meeting: Meeting, plan: MeetingPlan, agenda: Sequence[str], *, association_key: str, changed_at: datetime
-) -> list[CalendarEvent]:
-    """Build a calendar entry for a meeting and an all-day entry for each of its deadlines.
-
-    The UIDs derive from the association's secret key and the meeting's reference, so a later export updates the same
-    entries and never those of another association.
-    """
-    entries = [build_meeting_calendar_event(meeting, agenda, association_key, changed_at)]
-    entries += [
-        CalendarEvent(
-            uid=build_calendar_uid(association_key, meeting.reference, deadline.step.value),
-            sequence=meeting.version,
-            title=_("{step}: {title}", step=format_deadline_name(deadline), title=meeting.title),
-            starts_at=deadline.on,
-            description=format_deadline_rule(deadline, meeting.held_on),
-            is_cancelled=meeting.state is MeetingState.CANCELLED,
-            changed_at=changed_at,
-        )
-        for deadline in plan.deadlines
-        if deadline.step is not PlanningStep.MEETING
-    ]
-    return entries

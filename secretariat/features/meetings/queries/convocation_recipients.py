@@ -29,8 +29,12 @@ from secretariat.features.meetings.queries.members_to_convene import (
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules import Reason, RollEntry
 from secretariat.features.members.models import Membership, Party, PartyAddress
-from secretariat.features.members.queries.addressees import ContactInfo, build_addressee, load_role_holders
-from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.queries.addressees import (
+    ContactInfo,
+    MemberEmailResolver,
+    build_addressee,
+    load_role_holders,
+)
 from secretariat.features.members.rules import AddressKind, Channel, PartyKind, State
 
 

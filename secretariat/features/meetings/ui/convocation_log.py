@@ -16,12 +16,12 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
-from secretariat.core.routes import SendConvocationRoute
 from secretariat.core.text_normalization import search_key
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.service.delivery_status_and_resend import MessageStateError
 from secretariat.features.mail.text import format_return_reason
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
+from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rows import ConvocationLogRow, MeetingDetail
 from secretariat.features.meetings.ui import labels_and_status_pills
 from secretariat.features.members.rules import Channel

@@ -17,13 +17,14 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.routes import DecisionsRoute, MeetingRoute, Route
+from secretariat.core.routes import Route
 from secretariat.core.text_normalization import search_key
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.decisions.rules import HORIZON_LABELS, DecisionHorizon, DecisionState
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.shared.decision_columns import build_decision_columns

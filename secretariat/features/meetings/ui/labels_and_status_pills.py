@@ -7,8 +7,8 @@ from datetime import date
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_long_date, format_short_day_month, format_time
-from secretariat.core.routes import MeetingStep
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
 from secretariat.features.meetings.rules import (
     LOCKED_MINUTES,

@@ -15,12 +15,13 @@ from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MeetingStep, SendConvocationRoute, YearReportRoute
+from secretariat.core.routes import YearReportRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
+from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
 from secretariat.features.meetings.ui.meeting_overview import MeetingView

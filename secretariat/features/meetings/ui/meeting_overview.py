@@ -22,11 +22,11 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import MeetingStep
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text

@@ -15,7 +15,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MeetingRoute
 from secretariat.core.text_normalization import search_key
 from secretariat.features.meetings.minute_book.rows import MinuteBookVerification, SealRow
 from secretariat.features.meetings.minute_book.rules import (
@@ -24,6 +23,7 @@ from secretariat.features.meetings.minute_book.rules import (
     SealKind,
     format_fingerprint,
 )
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview

@@ -13,19 +13,18 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.core.routes import (
+from secretariat.core.routes import Route, StatutesRoute
+from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
+from secretariat.features.meetings.routes import (
     AttendanceSheetRoute,
     CertifiedExtractRoute,
     LiveMeetingRoute,
-    MailingRoute,
     MeetingRoute,
     MeetingStep,
     NewMeetingRoute,
-    Route,
-    StatutesRoute,
 )
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
-from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
@@ -45,7 +44,7 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
-from secretariat.ui.widgets.file_drop_filter import FileDropFilter
+from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.record_editor import RecordEditor

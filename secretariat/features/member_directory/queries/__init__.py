@@ -32,7 +32,7 @@ from secretariat.features.members.models import (
     PartyName,
 )
 from secretariat.features.members.queries import select_current_memberships, select_joined_members
-from secretariat.features.members.queries.preferred_email_address import MemberEmailResolver
+from secretariat.features.members.queries.addressees import MemberEmailResolver
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import format_extra_value
 

@@ -18,29 +18,23 @@ from secretariat.core.locale_formatting import (
     format_short_date,
     format_time,
 )
-from secretariat.core.routes import (
-    CommitteeRoute,
-    CommitteesRoute,
-    EventRoute,
-    MeetingRoute,
-    MeetingStep,
-    MemberDuesRoute,
-    PaymentRoute,
-    UnmergeRoute,
-)
+from secretariat.core.routes import CommitteeRoute, CommitteesRoute, EventRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
+from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.tickets import load_party_registration_balances
 from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
+from secretariat.features.member_directory.routes import UnmergeRoute
 from secretariat.features.member_directory.rows import (
     RECORD_NOTES_KEY,
     GatheringKind,

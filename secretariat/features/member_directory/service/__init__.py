@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TypeVar
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.member_directory import queries
-from secretariat.features.member_directory.queries import member_inspector_data
+from secretariat.features.member_directory.queries import member_record as member_inspector_data
 from secretariat.features.member_directory.queries.member_change_history import describe_party_changes
 from secretariat.features.member_directory.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 

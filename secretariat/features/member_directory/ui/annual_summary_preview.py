@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.progress import Progress
-from secretariat.core.routes import WriteToMembersRoute
+from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -13,13 +13,13 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_phone
-from secretariat.core.routes import PersonalDataRoute
 from secretariat.features.member_directory.ui.editor_form import CIVILITIES
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import AddContact, EditContact, NewContact
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ROLE_LABELS, ContactRoleKind
 from secretariat.features.members.ui.shared.code_and_picker_fields import FormattedCodeEdit, OpenChoiceField
+from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog

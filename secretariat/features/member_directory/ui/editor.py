@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -12,7 +13,6 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
-from secretariat.features.member_directory.ui.detected_tasks_preview import NoteTaskPreview
 from secretariat.features.member_directory.ui.editor_form import MemberForm
 from secretariat.features.member_directory.ui.form_value_conversion import (
     build_add_member_command,
@@ -29,12 +29,62 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.features.tasks.rules import ParsedTask, format_task_preview
+from secretariat.features.tasks.rules.task_extraction_from_notes import (
+    MAX_TASKS_PER_NOTE,
+    TASK_SCAN_LENGTH,
+    extract_tasks,
+)
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_NOTES_KEY = "notes"
+
+
+class NoteTaskPreview:
+    """Preview the tasks that the notes field will create.
+
+    Sentences already in ``saved_notes`` create no task again. ``member_name`` returns the name to use in the tasks.
+    """
+
+    def __init__(
+        self, form: FormWidget, saved_notes: Callable[[], str], member_name: Callable[[], str], today: date
+    ) -> None:
+        self._form, self._saved_notes, self._member_name, self._today = form, saved_notes, member_name, today
+        self._is_wanted = True
+        self.dismiss_button = button(_("Make no task of it"), "link", compact=True, on=self._dismiss_tasks)
+        self.dismiss_button.hide()
+        form.fields[_NOTES_KEY].add_action(self.dismiss_button)
+        form.set_check(_NOTES_KEY, lambda _text: self._compute_hint())
+        self.refresh()
+
+    def tasks(self) -> tuple[ParsedTask, ...]:
+        """Return the new tasks detected in the notes, or none if the user dismissed them."""
+        typed, before = (
+            extract_tasks(text[:TASK_SCAN_LENGTH], self._today, self._member_name())
+            for text in (str(self._form.value(_NOTES_KEY)), self._saved_notes())
+        )
+        return tuple(task for task in typed if self._is_wanted and task not in before)[:MAX_TASKS_PER_NOTE]
+
+    def refresh(self) -> None:
+        """Update the task preview and the dismiss button from the typed notes."""
+        self._form.validate(_NOTES_KEY)
+        self.dismiss_button.setVisible(bool(self.tasks()))
+
+    def _compute_hint(self) -> tuple[str, str] | None:
+        hint = "\n".join(format_task_preview(task, self._today) for task in self.tasks())
+        return ("ok", hint) if hint else None
+
+    def _dismiss_tasks(self) -> None:
+        self._is_wanted = False
+        self._form.focus(_NOTES_KEY)
+        self.refresh()
+
 
 _DUPLICATE_DEBOUNCE_MS = 350
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import CustomFieldsRoute, Route
+from secretariat.core.routes import Route
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -19,13 +19,12 @@ from secretariat.features.member_directory.rows import (
     MemberTimelineEntry,
 )
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
-from secretariat.features.member_directory.ui.inspector_drafts_custom_fields import (
+from secretariat.features.member_directory.ui.inspector_parts import (
     CustomFieldValuesPanel,
     MemberDraftList,
+    MemberHeader,
     PhoneSuggestionPanel,
-)
-from secretariat.features.member_directory.ui.inspector_header import MemberHeader
-from secretariat.features.member_directory.ui.inspector_list_entries import (
+    PinnedNoteBox,
     add_delivery_status,
     build_attendance_entry,
     build_contact_entry,
@@ -35,8 +34,8 @@ from secretariat.features.member_directory.ui.inspector_list_entries import (
     select_recent_history,
 )
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings, build_default_page_settings
-from secretariat.features.member_directory.ui.pinned_note_box import PinnedNoteBox
-from secretariat.features.member_directory.ui.timeline_pane import MemberTimelinePane
+from secretariat.features.member_directory.ui.timeline import MemberTimelinePane
+from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer

@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.prepaid_members import load_prepaid_members
 from secretariat.features.member_directory.member_display_status import MemberStatus
-from secretariat.features.members.membership_card_content import build_card_issuer, build_membership_card
+from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
 from secretariat.features.members.membership_card_pdf import write_cards
 from secretariat.features.members.rows import CardsDraft
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (

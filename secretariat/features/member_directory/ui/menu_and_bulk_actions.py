@@ -11,17 +11,11 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.routes import (
-    DuplicatesRoute,
-    NewPaymentRoute,
-    PersonalDataRoute,
-    Route,
-    SavedListRoute,
-    SendRemindersRoute,
-    UnmergeRoute,
-    WriteToMembersRoute,
-)
+from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
+from secretariat.features.dues.routes import SendRemindersRoute
 from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.member_directory.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.filter_controller_and_dialog import (
     MemberFilterController,
@@ -31,6 +25,7 @@ from secretariat.features.member_directory.ui.note_and_attachment_actions import
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ENDED, PartyKind, State
+from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
@@ -207,13 +202,13 @@ class MemberActions(QObject):
 
     def open_bulk_change(self, field: str) -> None:
         """Open the dialog that changes all selected members, with the focus on ``field``."""
-        from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+        from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
 
     def admit(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that records the decision to admit the members."""
-        from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
+        from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog
 
         AdmissionDialog(self.page, rows).begin()
 
@@ -248,7 +243,7 @@ class MemberActions(QObject):
 
     def merge(self) -> None:
         """Merge the selected records, one after the other."""
-        from secretariat.features.member_directory.ui.merge_dialog import merge_records_in_sequence
+        from secretariat.features.member_directory.ui.merge_dialogs import merge_records_in_sequence
 
         if len(rows := self._selected_rows()) > _MAX_MERGED:
             message = _("{count} records are ticked: tick only those of one and the same member.", count=len(rows))
@@ -258,7 +253,7 @@ class MemberActions(QObject):
 
     def merge_with(self, row: MemberRow) -> None:
         """Let the user pick another record to merge with this member."""
-        from secretariat.features.member_directory.ui.merge_target_picker import open_merge_target_picker
+        from secretariat.features.member_directory.ui.merge_dialogs import open_merge_target_picker
 
         open_merge_target_picker(self.page, row)
 
@@ -270,7 +265,8 @@ class MemberActions(QObject):
 
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
-        from secretariat.features.member_directory.ui import merge_dialog, unmerge_dialog
+        from secretariat.features.member_directory.ui import merge_dialogs as merge_dialog
+        from secretariat.features.member_directory.ui import merge_dialogs as unmerge_dialog
 
         match route:
             case DuplicatesRoute():

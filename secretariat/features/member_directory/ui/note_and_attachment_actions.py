@@ -19,11 +19,14 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
-from secretariat.features.member_directory.ui.member_activity_timeline import MemberTimelineView
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
-from secretariat.features.member_directory.ui.timeline_entry_viewer import JournalLineAction, TimelineEntryDialog
-from secretariat.features.member_directory.ui.timeline_pane import MemberTimelinePane
+from secretariat.features.member_directory.ui.timeline import (
+    JournalLineAction,
+    MemberTimelinePane,
+    MemberTimelineView,
+    TimelineEntryDialog,
+)
 from secretariat.features.members.commands import EditContact
 from secretariat.features.tasks.rows import PartyFileRow
 from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS
@@ -34,7 +37,7 @@ from secretariat.ui.icons import icon
 from secretariat.ui.open_external import open_file
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
+from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
 

@@ -13,25 +13,27 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import (
-    ApplicantsRoute,
-    DuplicatesRoute,
     EventRoute,
-    MeetingRoute,
     MemberRoute,
     MembersRoute,
-    MessageListedMembersRoute,
     NewMemberRoute,
-    NewSavedListRoute,
-    PrintCardsRoute,
-    PrintLabelsRoute,
     Route,
     SavedListRoute,
     UndatedMembersRoute,
+)
+from secretariat.features.mail.rows import MessageRow
+from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
+from secretariat.features.member_directory.routes import (
+    ApplicantsRoute,
+    DuplicatesRoute,
+    MessageListedMembersRoute,
+    NewSavedListRoute,
+    PrintCardsRoute,
+    PrintLabelsRoute,
     UnmergeRoute,
     UnreachableMembersRoute,
 )
-from secretariat.features.mail.rows import MessageRow
-from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -40,7 +42,7 @@ from secretariat.features.member_directory.rows import (
 )
 from secretariat.features.member_directory.ui.filter_controller_and_dialog import MemberFilterController
 from secretariat.features.member_directory.ui.filter_definitions import build_state_predicate, count_states
-from secretariat.features.member_directory.ui.inspector_drafts_custom_fields import DraftAction
+from secretariat.features.member_directory.ui.inspector_parts import DraftAction
 from secretariat.features.member_directory.ui.list_totals_text import (
     format_member_totals,
     format_print_summary,
@@ -63,7 +65,7 @@ from secretariat.ui.page_base import SearchInput
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, StatusFooter
-from secretariat.ui.widgets.table_search import LARGE_TABLE_ROWS
+from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
 
 
 class MemberFooterController(QObject):

@@ -140,7 +140,7 @@ class MemberEditorController(QObject):
         self.page.show_record(party_id)
 
     def _merge_with(self, party_id: int) -> None:
-        from secretariat.features.member_directory.ui.merge_dialog import open_merge_dialog
+        from secretariat.features.member_directory.ui.merge_dialogs import open_merge_dialog
 
         if self.editor is not None and (detail := self.editor.data.detail) is not None:
             self.close_keeping()

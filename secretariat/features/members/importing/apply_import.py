@@ -18,7 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import EditMember, NewAddress, NewContact
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
-from secretariat.features.members.importing.updates_keeping_manual_edits import MemberImportUpdate
+from secretariat.features.members.importing.member_comparison import MemberImportUpdate
 from secretariat.features.members.models import Category, College, Contact, CustomField, Membership, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
 from secretariat.features.members.mutations.edit_member import (
@@ -26,6 +26,7 @@ from secretariat.features.members.mutations.edit_member import (
     load_latest_membership,
     set_headcount,
     set_roles,
+    update_party_names,
 )
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
@@ -34,7 +35,6 @@ from secretariat.features.members.mutations.find_or_create_persons import (
     find_existing_persons,
 )
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.mutations.rename_and_convert_party import update_party_names
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.rules import AddressKind

@@ -13,7 +13,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.members.importing import cell_parsers, cell_patterns
-from secretariat.features.members.importing.consent_cells import parse_consent_cell
+from secretariat.features.members.importing.cell_parsers import parse_consent_cell
 from secretariat.features.members.importing.enum_parsing import (
     parse_channel,
     parse_contact_roles,

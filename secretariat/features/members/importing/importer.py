@@ -59,6 +59,7 @@ from secretariat.features.members.importing.imported_line_draft import LARGE_VAL
 from secretariat.features.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.members.importing.member_builder import has_contact_detail_columns
 from secretariat.features.members.importing.member_comparison import (
+    MemberImportUpdate,
     compare_with_member,
     describe_new_member,
     iter_match_evidence,
@@ -80,7 +81,6 @@ from secretariat.features.members.importing.rows import (
     MemberImportAction,
     MemberImportSource,
 )
-from secretariat.features.members.importing.updates_keeping_manual_edits import MemberImportUpdate
 from secretariat.features.members.importing.wrong_file_detection import (
     build_no_name_error,
     check_is_member_list,

@@ -27,8 +27,12 @@ from secretariat.features.members.hookspecs import ADD_TASKS, WRITE_OFF_DEBTS
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
-from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
-from secretariat.features.members.mutations.rename_and_convert_party import toggle_party_kind
+from secretariat.features.members.mutations.edit_member import (
+    edit_party,
+    load_latest_membership,
+    set_headcount,
+    toggle_party_kind,
+)
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_payer_rows
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
@@ -47,12 +51,15 @@ from secretariat.features.members.rules import (
 )
 from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
-from secretariat.features.members.service import bulk_admission, bulk_change
-from secretariat.features.members.service.categories_and_colleges import CategoryAndCollegeActions
+from secretariat.features.members.service import bulk_changes as bulk_admission
+from secretariat.features.members.service import bulk_changes as bulk_change
+from secretariat.features.members.service.categories_fields_and_lists import (
+    CategoryAndCollegeActions,
+    CustomFieldActions,
+    SavedListServiceMixin,
+)
 from secretariat.features.members.service.contacts_and_consents import ContactActions
-from secretariat.features.members.service.custom_fields import CustomFieldActions
 from secretariat.features.members.service.deletion import remove_parties
-from secretariat.features.members.service.saved_lists import SavedListServiceMixin
 
 _ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
 _RESTORED = (N_("Member {name} brought back"), N_("{count} members brought back"))

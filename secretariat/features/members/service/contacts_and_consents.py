@@ -11,14 +11,13 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import AddConsent, AddContact, EditContact
 from secretariat.features.members.models import Consent, Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.mutations.edit_member import end_contact, set_roles
+from secretariat.features.members.mutations.edit_member import end_contact, record_rename, set_roles, update_party_names
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person_key,
     build_person_values,
     find_existing_persons,
 )
-from secretariat.features.members.mutations.rename_and_convert_party import record_rename, update_party_names
 from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 

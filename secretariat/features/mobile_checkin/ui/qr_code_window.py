@@ -14,8 +14,8 @@ from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.core.progress import Progress
-from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.features.events.letter_templates import REGISTRATION
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventRow, PromotedParticipant
 from secretariat.features.events.ui.shared.checkin_messages import build_promotion_message
 from secretariat.features.mobile_checkin.server import MobileCheckInServer

@@ -12,9 +12,10 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
-from secretariat.core.routes import DataRequestsRoute, PersonalDataRoute, Route
+from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.privacy.commands import SaveDataRequest
+from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow
 from secretariat.features.privacy.rules import DataSubjectRight, compute_answer_deadline
 from secretariat.features.privacy.text import format_request_state

@@ -11,13 +11,15 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.core.routes import PersonalDataRoute, Route, WriteToMembersRoute
+from secretariat.core.routes import Route
+from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
 from secretariat.features.members.ui.shared.consent_history_and_dialog import (
     ConsentHistoryWidget,
     list_unused_purposes,
     open_consent_dialog,
 )
+from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.features.privacy.text import format_retention
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog

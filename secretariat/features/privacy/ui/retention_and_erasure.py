@@ -14,8 +14,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
-from secretariat.core.routes import PersonalDataRoute
 from secretariat.features.privacy.commands import SaveRetentionYears
+from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
 from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS, RetentionCategory
 from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings

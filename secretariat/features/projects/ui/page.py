@@ -10,7 +10,9 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.core.routes import LiveMeetingRoute, MailingRoute, MeetingRoute, MeetingStep, MemberRoute, Route
+from secretariat.core.routes import MemberRoute, Route
+from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.projects.routes import (
     LabelRulesRoute,
     NewProjectRoute,

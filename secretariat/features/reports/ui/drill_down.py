@@ -11,10 +11,12 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QStackedWidget
 
-from secretariat.core import routes
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_day_month
-from secretariat.core.routes import Route
+from secretariat.core.routes import AllTasksRoute, EventRoute, MemberRoute, Route
+from secretariat.features.dues.routes import MemberDuesRoute
+from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.indicators import get_indicator_key
@@ -41,12 +43,12 @@ CHANGED = "changed"
 """Key of the list of figures that changed since the report was frozen."""
 _WIDTH, _CELL_PADDING = 364, 24
 _LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
-    SourceLineKind.MEMBER: (N_("Open the record"), routes.MemberRoute),
-    SourceLineKind.EVENT: (N_("See in Events"), routes.EventRoute),
-    SourceLineKind.MEETING: (N_("See the meeting"), routes.MeetingRoute),
-    SourceLineKind.DUES: (N_("See in Dues"), routes.MemberDuesRoute),
-    SourceLineKind.MAILING: (N_("See the mailing"), routes.MailingRoute),
-    SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: routes.AllTasksRoute()),
+    SourceLineKind.MEMBER: (N_("Open the record"), MemberRoute),
+    SourceLineKind.EVENT: (N_("See in Events"), EventRoute),
+    SourceLineKind.MEETING: (N_("See the meeting"), MeetingRoute),
+    SourceLineKind.DUES: (N_("See in Dues"), MemberDuesRoute),
+    SourceLineKind.MAILING: (N_("See the mailing"), MailingRoute),
+    SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: AllTasksRoute()),
 }
 _AMOUNTS = {FigureUnit.MONEY: (N_("Sum"), 104), FigureUnit.MINUTES: (N_("Duration"), 84)}
 _COUNTS = {

@@ -12,8 +12,9 @@ from PySide6.QtWidgets import QApplication, QGridLayout, QPlainTextEdit, QPushBu
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NOTHING
-from secretariat.core.routes import EventsRoute, WriteToMembersRoute
+from secretariat.core.routes import EventsRoute
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator, list_indicators

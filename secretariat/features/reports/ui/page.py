@@ -16,8 +16,10 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MeetingRoute, Route, YearPortraitRoute, YearReportRoute
+from secretariat.core.routes import Route, YearReportRoute
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
+from secretariat.features.reports.routes import YearPortraitRoute
 from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
 from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.reports.ui.drill_down import CHANGED, DrillDownPanel

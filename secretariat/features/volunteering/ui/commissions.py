@@ -12,12 +12,13 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.routes import EventRoute, MeetingRoute, MeetingStep, NewEventRoute
+from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.events.rules import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
 from secretariat.features.meetings.ui.shared.decision_columns import build_decision_columns
 from secretariat.ui.context import UiContext

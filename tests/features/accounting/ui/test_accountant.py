@@ -12,8 +12,9 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.routes import AccountingRoute, PaymentsRoute
+from secretariat.core.routes import PaymentsRoute
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.rules.periods import AccountingPeriod

@@ -13,7 +13,8 @@ from PySide6.QtWidgets import QAbstractButton
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.money import EUR
-from secretariat.core.routes import AccountingRoute, BankLinesRoute, HomeRoute, MembersImportRoute
+from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.rules.matching_types import build_category_share

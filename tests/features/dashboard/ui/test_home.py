@@ -13,23 +13,18 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.registry import get_features
-from secretariat.core.routes import (
-    ApplicantsRoute,
-    BackupsRoute,
-    LateDuesRoute,
-    MeetingRoute,
-    MeetingStep,
-    Route,
-    UnreachableMembersRoute,
-)
+from secretariat.core.routes import BackupsRoute, Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.member_directory.routes import ApplicantsRoute, UnreachableMembersRoute
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
 from secretariat.hookspecs import window as hookspecs
 from secretariat.hookspecs.dashboard import TodoItem, Urgency

@@ -11,8 +11,9 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.routes import LateDuesRoute, PaymentsRoute
+from secretariat.core.routes import PaymentsRoute
 from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
+from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rows.debts import CollectionStatus
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.invoice_tax import Taxation

@@ -12,8 +12,9 @@ from PySide6.QtWidgets import QAbstractButton
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.routes import LateDuesRoute, MembersRoute, PaymentsRoute, Route
+from secretariat.core.routes import MembersRoute, PaymentsRoute, Route
 from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
+from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.ui.shell.main_window import MainWindow

@@ -14,17 +14,16 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.core.routes import (
-    DuesRoute,
+from secretariat.core.routes import DuesRoute, NewPaymentRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
+from secretariat.features.dues.routes import (
     LateDuesRoute,
     NewCampaignRoute,
-    NewPaymentRoute,
     SendDuesCallRoute,
     SendReceiptsRoute,
     SendRemindersRoute,
 )
-from secretariat.core.workstation_settings import Settings
-from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
 from secretariat.features.dues.rules import DuesStatus, PaymentMethod
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage

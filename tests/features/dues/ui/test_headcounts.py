@@ -13,14 +13,14 @@ from typing import TypeVar
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.routes import (
-    DuesRoute,
+from secretariat.core.routes import DuesRoute
+from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
+from secretariat.features.dues.routes import (
     DuesScalesRoute,
     HeadcountsRoute,
     RequestHeadcountsRoute,
     SendDuesCorrectionsRoute,
 )
-from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
 from secretariat.features.member_directory.ui.page_data import format_dues_hint, load_member_editor_data

@@ -14,10 +14,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.routes import DuesRoute, EventRoute, HomeRoute, LateDuesRoute, MemberRoute, NewPaymentRoute
+from secretariat.core.routes import DuesRoute, EventRoute, HomeRoute, MemberRoute, NewPaymentRoute
 from secretariat.db.store import Store
 from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.dashboard.ui.cards import TodoRow
+from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView

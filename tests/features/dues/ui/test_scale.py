@@ -10,11 +10,12 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.core.routes import DuesRoute, DuesScalesRoute, HeadcountsRoute
+from secretariat.core.routes import DuesRoute
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.scale_editor import ScaleView

@@ -12,13 +12,14 @@ from PySide6.QtWidgets import QApplication, QMenu
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import CommitteeRoute, EventRoute, EventSettingsRoute, EventsRoute, NewEventRoute
+from secretariat.core.routes import CommitteeRoute, EventRoute, EventsRoute, NewEventRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.routes import EventSettingsRoute
 from secretariat.features.events.rows import EventRow
 from secretariat.features.events.rules import EventKind, EventState
 from secretariat.ui.shell.app import make_window

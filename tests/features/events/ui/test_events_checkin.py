@@ -11,9 +11,10 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import EventRoute, WriteToParticipantsRoute
+from secretariat.core.routes import EventRoute
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules import EventKind, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.members.models import Category, Contact, Membership, Party

@@ -14,9 +14,10 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import MeetingRoute, Route
+from secretariat.core.routes import Route
 from secretariat.db.store import Store
 from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.events_page import PARIS, Screen, event, show
 from tests.helpers.ui.events_page import app as app

@@ -17,11 +17,12 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
-from secretariat.core.routes import EventRoute, WriteToParticipantsRoute
+from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.letter_templates import format_wrong_event_warning
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog

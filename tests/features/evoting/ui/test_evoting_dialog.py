@@ -17,7 +17,6 @@ from PySide6.QtWidgets import QLabel, QTableView, QWidget
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
-from secretariat.core.routes import MeetingStep
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
@@ -26,6 +25,7 @@ from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.evoting.ui.mapping import MappingPromptBar
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.voting.commands import SaveResolution

@@ -10,10 +10,12 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import ComposerRoute, MembersRoute, WriteToMembersRoute, WriteToParticipantsRoute
+from secretariat.core.routes import MembersRoute
 from secretariat.features.association.commands import SaveSignatory, SetTemplate
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QLabel
 
-from secretariat.core.routes import ComposerRoute, MailRoute, WriteToMembersRoute
+from secretariat.features.mail.routes import ComposerRoute, MailRoute, WriteToMembersRoute
 from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage

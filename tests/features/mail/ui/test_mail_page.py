@@ -13,12 +13,13 @@ from PySide6.QtWidgets import QMenu
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
-from secretariat.core.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute, MemberRoute
+from secretariat.core.routes import MemberRoute
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import MessageState, ReturnReason, StaleReason
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow

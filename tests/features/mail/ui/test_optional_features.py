@@ -6,8 +6,9 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from secretariat.core.registry import list_optional_features
-from secretariat.core.routes import MailingRoute, NewMemberRoute, TemplatesRoute
+from secretariat.core.routes import NewMemberRoute
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.routes import MailingRoute, TemplatesRoute
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.template_list import TemplateList
 from secretariat.ui.shell.main_window import MainWindow

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.core.routes import TemplatesRoute
 from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.routes import TemplatesRoute
 from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor

@@ -13,13 +13,13 @@ from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import SendConvocationRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_journal import journal_entry
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules import Channel, State

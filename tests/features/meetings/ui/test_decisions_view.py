@@ -13,10 +13,10 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import DecisionsRoute
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.rules import DecisionHorizon, DecisionState
+from secretariat.features.meetings.routes import DecisionsRoute
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.services.board_sample import at

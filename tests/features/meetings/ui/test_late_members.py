@@ -10,9 +10,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import EUR
-from secretariat.core.routes import DuesRoute, HomeRoute, LateDuesRoute, MembersRoute
+from secretariat.core.routes import DuesRoute, HomeRoute, MembersRoute
 from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
+from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.meetings.queries.electoral_roll import load_voters

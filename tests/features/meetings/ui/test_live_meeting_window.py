@@ -13,10 +13,10 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog

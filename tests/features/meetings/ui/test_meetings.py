@@ -14,10 +14,12 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import MailingRoute, Route, SendConvocationRoute
+from secretariat.core.routes import Route
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.ui.labels_and_status_pills import build_list_pill, build_meeting_steps
 from secretariat.features.meetings.ui.meeting_list import MeetingDelegate

@@ -13,8 +13,8 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import MeetingStep
 from secretariat.features.meetings.commands import SaveDocument
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.ui.page import MeetingsPage

@@ -13,10 +13,11 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import Route, SendMinutesRoute, StatutesRoute
+from secretariat.core.routes import Route, StatutesRoute
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui import print_dialogs
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader

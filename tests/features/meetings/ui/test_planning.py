@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QApplication, QLabel, QMenu
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import DecisionsRoute
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import (
     MajorityBase,
@@ -26,6 +25,7 @@ from secretariat.features.dashboard.todos import sort_todos
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.dashboard import iter_preparation_todos
 from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.routes import DecisionsRoute
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.routes import MeetingStep
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.signing_steps import dialog, visible_text

@@ -20,7 +20,6 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
@@ -28,6 +27,7 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rows import ConvocationLogRow
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog

@@ -15,8 +15,8 @@ from PySide6.QtWidgets import QApplication
 from secretariat.core.locale_formatting import format_phone
 from secretariat.core.routes import HomeRoute, LogCallRoute, MemberJournalRoute, MembersRoute, NewTaskRoute
 from secretariat.features.member_directory.rows import MemberTimelineEntry
-from secretariat.features.member_directory.ui.member_activity_timeline import PAGE_SIZE, MemberTimelineView
 from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.features.member_directory.ui.timeline import PAGE_SIZE, MemberTimelineView
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.ui.shell.main_window import MainWindow

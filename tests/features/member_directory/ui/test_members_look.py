@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
-from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.member_directory.ui.page import MembersPage

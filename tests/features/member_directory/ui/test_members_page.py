@@ -29,8 +29,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.features.member_directory.member_filter_evaluation import FORMER, LATE, UP_TO_DATE
-from secretariat.features.member_directory.ui.admission_dialog import AdmissionDialog
-from secretariat.features.member_directory.ui.bulk_edit_dialog import BulkEditDialog
+from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.member_directory.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.member_directory.ui.toolbar import MembersToolbar

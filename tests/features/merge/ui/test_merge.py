@@ -10,11 +10,11 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.routes import DuplicatesRoute, UnmergeRoute
+from secretariat.features.member_directory.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_employer_change_dialog
-from secretariat.features.member_directory.ui.merge_dialog import MergeDialog, open_merge_dialog
+from secretariat.features.member_directory.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind

@@ -9,7 +9,8 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import DataRequestsRoute, HomeRoute, PeopleToEraseRoute, PersonalDataRoute
+from secretariat.core.routes import HomeRoute
+from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
 from secretariat.features.privacy.rules import RetentionCategory
 from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog
 from secretariat.ui.shell.main_window import MainWindow

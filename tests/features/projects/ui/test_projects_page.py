@@ -8,9 +8,9 @@ from datetime import timedelta
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label

@@ -8,9 +8,10 @@ import pytest
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.locale_formatting import NOTHING
-from secretariat.core.routes import MeetingRoute, YearReportRoute
+from secretariat.core.routes import YearReportRoute
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.rules import ReportCard

@@ -9,17 +9,10 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
 
-from secretariat.core.routes import (
-    LiveMeetingRoute,
-    LogCallRoute,
-    MeetingRoute,
-    MeetingStep,
-    MemberRoute,
-    Route,
-    WindowRoute,
-)
+from secretariat.core.routes import LogCallRoute, MemberRoute, Route, WindowRoute
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import State
 from secretariat.hookspecs.palette import PALETTE_COMMANDS

@@ -8,19 +8,14 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.core.routes import (
-    ApplicantsRoute,
-    DataRequestsRoute,
-    EventRoute,
-    LogCallRoute,
-    MemberRoute,
-    NewMemberRoute,
-    WriteToMembersRoute,
-)
+from secretariat.core.routes import EventRoute, LogCallRoute, MemberRoute, NewMemberRoute
+from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.member_directory.routes import ApplicantsRoute
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.list_totals_text import format_print_summary
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import Channel, PartyKind, State
+from secretariat.features.privacy.routes import DataRequestsRoute
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow

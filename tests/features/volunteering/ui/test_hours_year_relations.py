@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 
-from secretariat.core.routes import MeetingRoute, MembersRoute, YearReportRoute
+from secretariat.core.routes import MembersRoute, YearReportRoute
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY
 from secretariat.features.volunteering.routes import VolunteerHoursRoute

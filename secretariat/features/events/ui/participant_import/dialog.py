@@ -16,9 +16,9 @@ from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, get_choice_labels, ngettext, pgettext
-from secretariat.core.routes import WriteToParticipantsRoute
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.letter_templates import REGISTRATION, format_wrong_event_warning
+from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.features.events.rules import EventState
 from secretariat.features.events.rules.participant_import.column_detection import (

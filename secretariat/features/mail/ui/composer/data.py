@@ -6,10 +6,12 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.application import Application
-from secretariat.core.routes import ComposerRoute, IdentitySettingsRoute, MemberRoute, Route, WriteToMembersRoute
+from secretariat.core.routes import MemberRoute, Route
+from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.templates import get_letter_template
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin
 from secretariat.features.mail.ui.shared.composer_page import list_accounts_without_password

@@ -18,20 +18,14 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.core.routes import (
-    ComposerRoute,
-    EditTemplateRoute,
-    MemberRoute,
-    PreviousPageRoute,
-    Route,
-    WriteToMembersRoute,
-)
+from secretariat.core.routes import MemberRoute, PreviousPageRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.features.association.service import TemplateConflictError
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.mail_merge import read_mail_attachment
+from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.mail.templates import check_template_content, get_letter_template, load_correspondence
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, LETTER

@@ -28,7 +28,8 @@ from PySide6.QtWidgets import QFrame, QPushButton, QSizePolicy, QTextBrowser, QW
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.routes import IdentitySettingsRoute, PreviousPageRoute, SignatoriesRoute
+from secretariat.core.routes import PreviousPageRoute
+from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.pdf.letter_content import (

@@ -12,8 +12,8 @@ from PySide6.QtCore import QObject, Signal
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MailAccountRoute, MailingRoute
 from secretariat.db.change_feed import Changes
+from secretariat.features.mail.routes import MailAccountRoute, MailingRoute
 from secretariat.features.mail.ui.bounces_and_unsubscribes import BounceWatcher
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.debounce import make_debounce_timer

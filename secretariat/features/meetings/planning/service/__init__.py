@@ -25,11 +25,11 @@ from secretariat.features.meetings.decisions.queries import load_earlier_open_de
 from secretariat.features.meetings.decisions.service import format_decision_line
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.planning import queries
+from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import DEFAULT_AGENDAS, PREVIOUS_MINUTES, AgendaSuggestionKind
 from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
-from secretariat.features.meetings.planning.text import build_calendar_entries
 from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.features.meetings.rules import (
     SERIES,

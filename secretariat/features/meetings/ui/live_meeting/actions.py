@@ -8,7 +8,6 @@ from typing import Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.routes import MeetingRoute, MeetingStep
 from secretariat.db.idempotency import get_current_operation
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -19,6 +18,7 @@ from secretariat.features.meetings.live_meeting.commands import (
 )
 from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.text import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names

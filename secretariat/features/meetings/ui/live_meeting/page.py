@@ -14,7 +14,7 @@ from secretariat.features.meetings.ui.live_meeting.voting_method_actions import 
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField, get_key_digit
-from secretariat.ui.widgets.file_drop_filter import FileDropFilter
+from secretariat.ui.widgets.file_drop import FileDropFilter
 
 
 class LiveMeetingPage(LiveMeetingView):

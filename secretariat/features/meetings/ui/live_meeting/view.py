@@ -6,10 +6,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core.routes import LiveMeetingRoute, MeetingRoute, MeetingStep, Route
+from secretariat.core.routes import Route
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaColumn
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import CurrentItemPane

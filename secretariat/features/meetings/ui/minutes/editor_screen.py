@@ -12,15 +12,9 @@ from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
-from secretariat.core.routes import (
-    IdentitySettingsRoute,
-    LiveMeetingRoute,
-    MeetingRoute,
-    MeetingStep,
-    MemberRoute,
-    OfficerDetailsRoute,
-)
+from secretariat.core.routes import MemberRoute, OfficerDetailsRoute
 from secretariat.db.change_feed import Changes
+from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import (
     MinutesCheck,
@@ -38,6 +32,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.text import OF_MEETING

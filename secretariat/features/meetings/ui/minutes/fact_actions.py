@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.routes import LiveMeetingRoute
 from secretariat.features.meetings.minutes.commands import WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import (
@@ -30,6 +29,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
+from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts

@@ -6,10 +6,10 @@ from PySide6.QtCore import QEvent, QObject
 from PySide6.QtGui import QTextBlock, QTextCursor
 from PySide6.QtWidgets import QTextEdit
 
-from secretariat.core.routes import MinutesQuote
 from secretariat.core.search_excerpts import highlight_matches
 from secretariat.core.search_query import parse_search_query
 from secretariat.core.search_words import tokenize
+from secretariat.features.meetings.routes import MinutesQuote
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer

@@ -12,19 +12,12 @@ from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
-from secretariat.core.routes import (
-    CommitteesRoute,
-    MeetingRoute,
-    MeetingStep,
-    MinuteBookRoute,
-    Route,
-    SendMinutesRoute,
-    StatutesRoute,
-)
+from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, PostMeetingTasks
 from secretariat.features.meetings.minute_book.rules import MIN_FINGERPRINT_DIGITS, SealKind, format_fingerprint
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.ui.minutes.header import format_approving_meeting

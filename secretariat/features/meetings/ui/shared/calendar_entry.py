@@ -6,11 +6,11 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _
-from secretariat.core.routes import MeetingRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.events.rules import EventGroup, EventStatus
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.ui.badge_and_gauge_painting import PillSpec

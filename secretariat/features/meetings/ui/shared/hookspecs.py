@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
-from secretariat.core.routes import MeetingsRoute, MeetingStep
+from secretariat.core.routes import MeetingsRoute
+from secretariat.features.meetings.routes import MeetingStep
 
 if TYPE_CHECKING:
     from PySide6.QtWidgets import QDialog

@@ -17,9 +17,10 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.routes import StatuteSettingsRoute, StatutesRoute
+from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules.statutes_in_force import format_article
+from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS, QUESTIONS_BY_KEY

@@ -1,4 +1,4 @@
-"""Provide the dialogs that preview a change to many members and apply it in one step."""
+"""Provide the dialogs that change or admit many members in one step, with a preview."""
 
 from __future__ import annotations
 
@@ -12,10 +12,13 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.meetings.rows import MeetingRow
+from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
-from secretariat.features.members.commands import BulkChange
-from secretariat.features.members.rows import BulkSummary
+from secretariat.features.members.commands import AdmitMembers, BulkChange
+from secretariat.features.members.rows import AdmissionSummary, BulkSummary
 from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.debounce import make_debounce_timer
@@ -230,3 +233,100 @@ class BulkEditDialog(BulkCommandDialog):
 
 def _build_combo(options: Sequence[tuple[Any, str]]) -> QWidget:
     return ComboField(options)
+
+
+_MAX_MEETINGS = 24
+_MAX_NAMES = 5
+_HELD_STATES = (MeetingState.OPEN, MeetingState.CLOSED, MeetingState.CONVENED)
+
+
+class AdmissionDialog(BulkCommandDialog):
+    """Ask who admitted the members and when. Choosing a past meeting fills in both fields."""
+
+    def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:
+        count = ngettext("{count} member", "{count} members", len(rows))
+        super().__init__(
+            page,
+            rows,
+            _("Admit {members}", members=count),
+            _("Candidates become members on the day of the decision."),
+            QSize(600, 420),
+        )
+        self._meetings: dict[int, MeetingRow] = {}
+        self.meeting = ComboField([(None, "—")])
+        form, members = FormWidget(), page.app.members
+        form.add("meeting", _("Meeting that decided"), self.meeting)
+        form.add("admitted_by", _("Admitted by"), QLineEdit(), 8, required=True, help=_("Board of 12 March, assembly…"))
+        day = DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today)
+        form.add("admitted_on", _("Admitted on"), day, 4, required=True)
+        self.set_up_form(form, _("Admit"), members.preview_admission, members.admit_members)
+        fill_layout(self.body, form, self.summary, None)
+        self.meeting.activated.connect(self._on_meeting_chosen)
+
+    def begin(self) -> Self:
+        """Open the dialog and load the meetings that may have decided the admission."""
+        self.form.set_values({"admitted_on": self.page.setting.today})
+        self.enable_draft(self.page.context.drafts, "admission", self.form)
+        self.open()
+        self.form.focus("meeting")
+        meetings = self.page.app.meetings
+        act(self.page.context, lambda _progress: meetings.meetings(), on_done=self._set_meeting_options, owner=self)
+        self.refresh_preview()
+        return self
+
+    def _set_meeting_options(self, meetings: Sequence[MeetingRow]) -> None:
+        today = self.page.setting.today
+        held = [meeting for meeting in meetings if meeting.held_on <= today and meeting.state in _HELD_STATES]
+        held.sort(key=lambda meeting: (meeting.held_on, meeting.starts), reverse=True)
+        self._meetings = {meeting.id: meeting for meeting in held[:_MAX_MEETINGS]}
+        self.meeting.set_options(
+            [
+                (None, "—"),
+                *(
+                    (meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}")
+                    for meeting in self._meetings.values()
+                ),
+            ]
+        )
+        self.form.fields["meeting"].setVisible(bool(self._meetings))
+
+    def _on_meeting_chosen(self, _index: int) -> None:
+        meeting = self._meetings.get(self.meeting.value() or 0)
+        if meeting is not None:
+            self.form.set_values({"admitted_by": meeting.title, "admitted_on": meeting.held_on})
+            self.refresh_preview()
+
+    def build_command(self) -> AdmitMembers:
+        values = self.form.values()
+        return AdmitMembers(party_ids=self.ids, admitted_on=values["admitted_on"], admitted_by=values["admitted_by"])
+
+    def show_preview(self, summary: AdmissionSummary) -> None:
+        """Show how many candidates would be admitted, or name those who cannot be."""
+        if summary.refused:
+            names = ", ".join(summary.refused[:_MAX_NAMES]) + ("…" if len(summary.refused) > _MAX_NAMES else "")
+            self.summary.set_result(
+                "bad", _("Cannot be admitted by this decision: {names}. Deselect them first.", names=names)
+            )
+            return
+        lines = []
+        if summary.completed_count:
+            lines.append(
+                ngettext(
+                    "{count} is a member already: the decision that was missing is recorded.",
+                    "{count} are members already: the decision that was missing is recorded.",
+                    summary.completed_count,
+                )
+            )
+        if summary.known_count:
+            lines.append(
+                ngettext(
+                    "{count} was admitted already and does not change.",
+                    "{count} were admitted already and do not change.",
+                    summary.known_count,
+                )
+            )
+        title = ngettext(
+            "{count} candidate becomes a member", "{count} candidates become members", summary.admitted_count
+        )
+        self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))
+        self.submit_button.setEnabled(bool(summary.changed_count))

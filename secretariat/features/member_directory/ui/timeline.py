@@ -1,22 +1,30 @@
-"""List the events in a member's journal, grouped under date headings."""
+"""Show a member's journal under date headings, with its filters and the full text of a line."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Callable, Sequence
 from datetime import date
+from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QPen
-from PySide6.QtWidgets import QListView, QStyle, QStyledItemDelegate, QStyleOptionViewItem
+from PySide6.QtWidgets import QListView, QPlainTextEdit, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.features.member_directory.rows import MemberTimelineEntry
+from secretariat.core.text_normalization import matches_search_key, search_key
+from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.widgets.basic_controls import button, column, icon_button, make_stack, row, with_accessible_name
+from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.inspector_items import draw_elided_text
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
 
 Index = QModelIndex | QPersistentModelIndex
 PAGE_SIZE = 200
@@ -246,3 +254,142 @@ class MemberTimelineView(QListView):
                 event.accept()  # also at the ends of the list, or the key would select another member
         elif not event.isAutoRepeat():
             call_unless_busy(self, lambda: (self.remove_requested if is_removal else self.opened).emit(line))
+
+
+_ALL = "all"
+
+
+class MemberTimelinePane(QWidget):
+    """Combine topic filter chips, a text search, the journal list and a file drop area."""
+
+    file_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._lines: Sequence[MemberTimelineEntry] = ()
+        self._search_keys: dict[str, str] = {}
+        self._party_id, self._today, self._is_open = 0, date.min, True
+        self.chips = ChipBar(wraps=True)
+        self.chips.add_state(_ALL, _("All"))
+        for topic in MemberTimelineTopic:
+            self.chips.add_state(topic, _(topic.label))
+        self.search = SearchField(_("A word of a note, the name of a file…"))
+        self.search.setAcceptDrops(False)
+        self.search_button = icon_button("search", _("Search in the journal"), on=self.take_focus, key="Ctrl+F")
+        self.add_file_button = icon_button("upload", _("Add a file…"), on=self.file_requested.emit)
+        self.drop_area = button(
+            _("Drop a file or an e-mail here: it stays with the record."),
+            "drop",
+            icon="upload",
+            on=self.file_requested.emit,
+            tip=_("Or click to choose one"),
+        )
+        self.drop_area.setMinimumWidth(1)
+        self.view, self.empty = MemberTimelineView(), EmptyState("note", "")
+        self._pages = make_stack(self.view, ScrollColumn(make_centred_panel(self.empty)))
+        top = Qt.AlignmentFlag.AlignTop
+        head = row((self.chips, 1), (self.add_file_button, top), (self.search_button, top), spacing=2, margins=(6, 0))
+        self.setLayout(
+            column(
+                head, row(self.search, margins=(6, 0)), (self._pages, 1), row(self.drop_area, margins=(6, 0)), spacing=6
+            )
+        )
+        self.search.hide()
+        self.chips.chosen.connect(self._on_filter_changed)
+        self.search.searched.connect(self._on_filter_changed)
+        self.search.list_focus_requested.connect(self.view.setFocus)
+
+    def set_journal(self, party_id: int, lines: Sequence[MemberTimelineEntry], today: date, *, is_open: bool) -> None:
+        """Show a party's journal, resetting the filters if the party changed.
+
+        Files can be added only if ``is_open``.
+        """
+        is_same = party_id == self._party_id
+        is_unchanged = is_same and (lines, today) == (self._lines, self._today)
+        self._party_id, self._lines, self._today, self._is_open = party_id, lines, today, is_open
+        for part in (self.drop_area, self.add_file_button):
+            part.setEnabled(is_open)
+        if not is_unchanged:
+            self._search_keys = {}
+            if not is_same:
+                self.clear_filters()
+            self._apply_filters(is_same=is_same)
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Replace the drop area by a small button, to save height in a short window."""
+        self.drop_area.setVisible(not is_compact)
+        self.add_file_button.setVisible(is_compact)
+        # notices are then shown over the member list instead
+        self.view.setProperty("is_needed", not is_compact)
+
+    def clear_filters(self) -> None:
+        """Reset the topic filter and the search."""
+        self.search.clear()
+        self.search.hide()
+        if self.chips.current() != _ALL:
+            self.chips.choose(_ALL)
+
+    def take_focus(self) -> None:
+        """Show and focus the search field."""
+        self.search.show()
+        self.search.take_focus()
+
+    def _on_filter_changed(self, _by: str) -> None:
+        self._apply_filters(is_same=False)
+
+    def _apply_filters(self, *, is_same: bool) -> None:
+        typed, topic = self.search.text().strip(), self.chips.current()
+        matches = [line for line in self._lines if not typed or matches_search_key(typed, self._get_search_key(line))]
+        counts = Counter(line.topic for line in matches)
+        self.chips.set_counts(
+            {_ALL: len(matches)} | {chip_topic: counts[chip_topic] for chip_topic in MemberTimelineTopic}
+        )
+        visible_lines = [line for line in matches if topic in (_ALL, line.topic)]
+        self.view.set_lines(visible_lines, self._today, is_same=is_same)
+        if typed:
+            self.empty.set_texts(_("Nothing for “{text}” in this journal", text=typed))
+        else:
+            self.empty.set_texts(_("Nothing yet."), _("Note a call, or drop a file.") if self._is_open else "")
+        self._pages.setCurrentIndex(0 if visible_lines else 1)
+
+    def _get_search_key(self, line: MemberTimelineEntry) -> str:
+        if line.key not in self._search_keys:
+            self._search_keys[line.key] = search_key(
+                line.title, line.detail, line.text, *(file.name for file in line.files)
+            )
+        return self._search_keys[line.key]
+
+
+JournalLineAction = tuple[str, str, Callable[[], object]]
+"""Action on a journal line: (label, icon name, callback)."""
+_SHORT_TEXT_LENGTH = 400
+
+
+class TimelineEntryDialog(ModalDialog):
+    """Show the full text of a journal line, with a button for each action."""
+
+    def __init__(self, parent: QWidget, line: MemberTimelineEntry, actions: Sequence[JournalLineAction]) -> None:
+        note = line.note
+        when = ""
+        if line.on is not None:
+            when = (
+                locale_formatting.format_date_and_time(line.on, line.hour)
+                if line.hour
+                else locale_formatting.format_long_date(line.on)
+            )
+        people = (note.person, note.author and _("noted by {name}", name=note.author)) if note else ()
+        title = _(note.kind.label) if note and note.text.startswith(line.title) else line.title
+        is_short = len(line.text) < _SHORT_TEXT_LENGTH and line.text.count("\n") < 5
+        size = QSize(680, 320 if is_short else 560)
+        super().__init__(parent, title, " · ".join(filter(None, (when, *people))), size=size)
+        self.text = with_accessible_name(QPlainTextEdit(line.text), title)
+        self.text.setReadOnly(True)
+        self.text.setTabChangesFocus(True)
+        self.body.addWidget(self.text, 1)
+        for index, (caption, icon, call) in enumerate(actions):
+            self.footer.insertWidget(index, button(caption, icon=icon, on=partial(self._close_and_run, call)))
+        self.add_button(_("Close"), on=self.accept, is_default=True).setFocus()
+
+    def _close_and_run(self, call: Callable[[], object]) -> None:
+        self.accept()
+        call()

@@ -1,21 +1,88 @@
-"""Preview and apply the same change to many members in one step."""
+"""Preview and apply a change to many members in one step, such as their admission by one decision (COT-10)."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.models import Category, College, CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.mutations.bulk_insert import get_or_create_domain_ids
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.rows import BulkLine, BulkSummary
-from secretariat.features.members.rules import TRANSITIONS, State, adapt_state_to_kind
+from secretariat.features.members.rows import AdmissionSummary, BulkLine, BulkSummary
+from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
+from secretariat.features.members.rules.errors import WrongStateError
+
+WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
+_MAX_LISTED_NAMES = 5
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _AdmissionGroups:
+    """Group the memberships of an admission by outcome."""
+
+    admitted: list[Membership]
+    completed: list[Membership]
+    known_count: int
+    refused: tuple[str, ...]
+
+
+def summarize_admission(unit: ReadUnit, command: AdmitMembers) -> AdmissionSummary:
+    """Count the members that an admission would change, and name those who cannot be admitted."""
+    groups = _group_by_outcome(unit, command)
+    return AdmissionSummary(
+        admitted_count=len(groups.admitted),
+        completed_count=len(groups.completed),
+        known_count=groups.known_count,
+        refused=groups.refused,
+    )
+
+
+def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
+    """Admit the members and return how many changed. Raises ``WrongStateError`` if one cannot be admitted."""
+    groups = _group_by_outcome(unit, command)
+    if groups.refused:
+        names = ", ".join(groups.refused[:_MAX_LISTED_NAMES]) + ("…" if len(groups.refused) > _MAX_LISTED_NAMES else "")
+        raise WrongStateError(N_("Cannot be admitted by this decision: {names}. Deselect them first."), names=names)
+    assert command.admitted_on is not None
+    for membership in groups.admitted:
+        change_membership_state(
+            unit, membership, State.ACTIVE, command.admitted_on, command.admitted_by, "", today=today
+        )
+    for membership in (*groups.admitted, *groups.completed):
+        membership.admitted_on, membership.admitted_by = command.admitted_on, command.admitted_by
+    unit.session.flush()
+    return len(groups.admitted) + len(groups.completed)
+
+
+def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups:
+    admitted, completed, refused, already_admitted = [], [], [], 0
+    for party, membership in load_parties_with_membership(unit, command.party_ids):
+        if membership.state in ENDED or (
+            membership.state in WAITING and _is_too_early(membership, command.admitted_on)
+        ):
+            refused.append(party.name)
+        elif membership.state in WAITING:
+            admitted.append(membership)
+        elif membership.admitted_on is None and not membership.admitted_by:
+            completed.append(membership)
+        else:
+            already_admitted += 1
+    return _AdmissionGroups(
+        admitted=admitted, completed=completed, known_count=already_admitted, refused=tuple(refused)
+    )
+
+
+def _is_too_early(membership: Membership, on: date | None) -> bool:
+    """Return whether the admission date precedes the candidacy."""
+    return on is not None and membership.state_since is not None and on < membership.state_since
+
 
 _CHUNK = 500
 

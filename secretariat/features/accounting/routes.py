@@ -1,0 +1,9 @@
+"""Define the routes to the screens of the accounting feature."""
+
+from __future__ import annotations
+
+from secretariat.core.routes import DuesRoute
+
+
+class AccountingRoute(DuesRoute):
+    """Open the page that exports and locks the accounts."""

@@ -1,0 +1,104 @@
+"""Define the routes to the screens of the dues feature."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.routes import DuesRoute, PaymentsRoute
+from secretariat.features.mail.routes import ComposerRoute
+
+
+@dataclass(frozen=True)
+class MemberDuesRoute(DuesRoute):
+    """Show the dues of one member."""
+
+    party_id: int
+
+
+class NewDepositSlipRoute(DuesRoute):
+    """Prepare a deposit slip for the undeposited cheques."""
+
+
+class LateDuesRoute(DuesRoute):
+    """List the unpaid dues of all years."""
+
+
+class NewCampaignRoute(DuesRoute):
+    """Preview the next year's call for dues."""
+
+
+class CallMissingDuesRoute(DuesRoute):
+    """Call dues from the members that the campaign left out."""
+
+
+class DuesScalesRoute(DuesRoute):
+    """Show the dues scales."""
+
+
+class HeadcountsRoute(DuesRoute):
+    """Show the headcounts declared for the latest campaign, and the dues to correct."""
+
+
+@dataclass(frozen=True)
+class CampaignYearRoute(DuesRoute):
+    """Show one year's dues campaign."""
+
+    year: int
+
+
+class PaymentRoute(PaymentsRoute):
+    """List all payments with one selected, without offering to cancel it."""
+
+
+@dataclass(frozen=True)
+class SendDuesCallRoute(ComposerRoute):
+    """Compose the call for a year's dues."""
+
+    year: int
+
+
+class RequestHeadcountsRoute(ComposerRoute):
+    """Compose the request to members that have not declared their headcount."""
+
+
+class SendDuesCorrectionsRoute(ComposerRoute):
+    """Compose the letter to members whose dues changed with their headcount."""
+
+
+@dataclass(frozen=True)
+class SendRemindersRoute(ComposerRoute):
+    """Compose reminders, by default to all late members."""
+
+    party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+
+@dataclass(frozen=True)
+class SendFormalNoticeRoute(SendRemindersRoute):
+    """Compose the formal notice to members that were already reminded."""
+
+
+@dataclass(frozen=True)
+class SendReceiptsRoute(ComposerRoute):
+    """Compose the receipts for payments."""
+
+    payment_ids: tuple[int, ...]
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.payment_ids
+
+
+@dataclass(frozen=True)
+class SendDuesCertificatesRoute(ComposerRoute):
+    """Compose certificates that a year's dues are paid, by default for all members that paid."""
+
+    year: int
+    party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids

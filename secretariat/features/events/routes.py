@@ -1,0 +1,32 @@
+"""Define the routes to the screens of the events feature."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from secretariat.core.routes import EventsRoute, WindowRoute
+from secretariat.features.mail.routes import ComposerRoute
+
+
+class CalendarRoute(EventsRoute):
+    """Show the events as a month."""
+
+
+class EventListRoute(EventsRoute):
+    """Show the events as a list."""
+
+
+class EventSettingsRoute(WindowRoute):
+    """Edit the kinds of event."""
+
+
+@dataclass(frozen=True)
+class WriteToParticipantsRoute(ComposerRoute):
+    """Compose a letter to all or some of an event's participants; by default the kind of letter now due."""
+
+    event_id: int
+    kind: str = ""
+    registration_ids: tuple[int, ...] = ()
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        return replace(self, kind=kind)

@@ -1,0 +1,91 @@
+"""Define the routes to the screens of the mail feature."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from secretariat.core.routes import Route, WindowRoute
+
+
+class MailAccountRoute(WindowRoute):
+    """Edit the e-mail sender account and its password."""
+
+
+@dataclass(frozen=True)
+class MailRoute(Route):
+    """List the mailings and their delivery status."""
+
+
+@dataclass(frozen=True)
+class MailingRoute(MailRoute):
+    """Show one mailing."""
+
+    mailing_id: int
+
+
+@dataclass(frozen=True)
+class FailedDeliveriesRoute(MailRoute):
+    """List the messages that did not reach their recipients."""
+
+
+@dataclass(frozen=True)
+class LettersToPostRoute(MailRoute):
+    """List the letters that are printed but not posted."""
+
+
+class TemplatesRoute(MailRoute):
+    """List the letter templates."""
+
+
+class ComposerRoute(Route):
+    """Compose a personalised mailing. Used directly, it opens a letter without recipients."""
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        """Return the ids of the members, payments, etc. that set this letter's draft apart from others."""
+        return ()
+
+    @property
+    def preselected_ids(self) -> tuple[int, ...]:
+        """Return the party ids of the recipients to tick; empty means all."""
+        return ()
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        """Return the route to the same recipients with another template, for routes that offer several."""
+        return self
+
+
+@dataclass(frozen=True)
+class WriteToMembersRoute(ComposerRoute):
+    """Compose a letter to members.
+
+    Attributes:
+        kind: Name of the template.
+        draft: Key that distinguishes drafts without recipients.
+        enclosing: Key of the enclosure to tick.
+        by_email: Use e-mail whatever the members' preferred channel.
+    """
+
+    party_ids: tuple[int, ...] = ()
+    kind: str = "letter"
+    draft: str = ""
+    enclosing: str = ""
+    by_email: bool = False
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        return replace(self, kind=kind)
+
+
+@dataclass(frozen=True)
+class EditTemplateRoute(ComposerRoute):
+    """Edit a letter template beside a preview; nothing is sent.
+
+    With ``is_copy``, start a custom template as a copy of that one.
+    """
+
+    name: str = "letter"
+    is_copy: bool = False

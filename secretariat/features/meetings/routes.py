@@ -1,0 +1,103 @@
+"""Define the routes to the screens of the meetings feature."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+
+from secretariat.core.routes import MeetingsRoute, Route, WindowRoute
+from secretariat.features.mail.routes import ComposerRoute
+
+
+class MeetingStep(enum.StrEnum):
+    """List the steps of a meeting, from preparation to follow-up."""
+
+    PREPARE = "prepare"
+    CONVENE = "convene"
+    SECOND = "second"
+    REGISTER = "register"
+    ROLL = "roll"
+    PROXIES = "proxies"
+    SITTING = "sitting"
+    ATTEND = "attend"
+    VOTE = "vote"
+    MINUTES = "minutes"
+    DECISIONS = "decisions"
+    FOLLOW = "follow"
+
+
+@dataclass(frozen=True)
+class MinutesQuote:
+    """Hold a sentence found in minutes, with its heading and the search text."""
+
+    heading: str
+    sentence: str
+    sought: str
+
+
+@dataclass(frozen=True)
+class MeetingRoute(MeetingsRoute):
+    """Show a step of a meeting, by default of the meeting already displayed."""
+
+    meeting_id: int | None = None
+    step: MeetingStep = MeetingStep.PREPARE
+    decision_id: int | None = None
+    quoted: MinutesQuote | None = None
+
+
+class NewMeetingRoute(MeetingsRoute):
+    """Open the form for a new meeting."""
+
+
+class AttendanceSheetRoute(MeetingsRoute):
+    """Print the attendance sheet of the displayed meeting."""
+
+
+class CertifiedExtractRoute(MeetingsRoute):
+    """Prepare an extract of the displayed meeting's minutes."""
+
+
+@dataclass(frozen=True)
+class DecisionsRoute(MeetingsRoute):
+    """List the decisions of all meetings, optionally only the late ones."""
+
+    only_late: bool = False
+
+
+class MinuteBookRoute(MeetingsRoute):
+    """Open the minute book."""
+
+
+@dataclass(frozen=True)
+class LiveMeetingRoute(Route):
+    """Open a meeting in progress."""
+
+    meeting_id: int
+
+
+class StatuteSettingsRoute(WindowRoute):
+    """Edit the rules of the statutes that the questionnaire does not ask about."""
+
+
+@dataclass(frozen=True)
+class SendConvocationRoute(ComposerRoute):
+    """Compose a meeting's convocation, by default to everyone. An erratum replaces the previous one."""
+
+    meeting_id: int
+    is_erratum: bool = False
+    party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+    @property
+    def preselected_ids(self) -> tuple[int, ...]:
+        return self.party_ids
+
+
+@dataclass(frozen=True)
+class SendMinutesRoute(ComposerRoute):
+    """Compose the mailing of a meeting's signed minutes to the people convened."""
+
+    meeting_id: int

@@ -1,1 +1,0 @@
-"""Define the member commands of the command line."""

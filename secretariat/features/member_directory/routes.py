@@ -1,0 +1,42 @@
+"""Define the routes to the screens of the member directory feature."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.routes import MembersRoute
+
+
+class ApplicantsRoute(MembersRoute):
+    """List the applicants for membership."""
+
+
+class UnreachableMembersRoute(MembersRoute):
+    """List the members without a usable address."""
+
+
+class DuplicatesRoute(MembersRoute):
+    """Review likely duplicate records pair by pair, to merge them."""
+
+
+@dataclass(frozen=True)
+class UnmergeRoute(MembersRoute):
+    """Preview the separation of two merged records."""
+
+    merge_id: int = 0
+
+
+class NewSavedListRoute(MembersRoute):
+    """Open the editor that combines criteria into a saved list."""
+
+
+class PrintCardsRoute(MembersRoute):
+    """Print membership cards for the ticked members, or else for all listed ones."""
+
+
+class PrintLabelsRoute(MembersRoute):
+    """Print address labels for the ticked members, or else for all listed ones."""
+
+
+class MessageListedMembersRoute(MembersRoute):
+    """Write to the ticked members, or else to all listed ones."""

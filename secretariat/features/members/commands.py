@@ -1,0 +1,473 @@
+"""Define the commands on members. Each validates and normalizes its own fields."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import (
+    check_ape,
+    check_email,
+    check_iban,
+    check_phone,
+    check_ridet,
+    check_siret,
+    check_vat,
+)
+from secretariat.core.postcode_lookup import check_postcode
+from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.features.association.rules import Territory
+from secretariat.features.members.rules import (
+    DECIDED,
+    ENDED,
+    AddressKind,
+    Channel,
+    ContactRoleKind,
+    PartyKind,
+    State,
+    parse_exact_share,
+)
+from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, MemberFacts, PersonFacts
+from secretariat.features.members.rules.filter_criteria import Criterion
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewContact(PersonFacts):
+    """Describe a contact to add to an organisation, by ``person_id`` or by name.
+
+    An existing person with the same name and e-mail is reused rather than duplicated.
+    """
+
+    person_id: int | None = None
+    function: str = ""
+    roles: tuple[ContactRoleKind, ...] = ()
+    since: date | None = None
+
+    @property
+    def name(self) -> str:
+        """Return the first name followed by the family name."""
+        return f"{self.first_name} {self.last_name}".strip()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewAddress(AddressFacts):
+    """Hold a postal or billing address in addition to the main address."""
+
+    kind: AddressKind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewConsent:
+    """Hold a consent to record with a new member."""
+
+    purpose: str
+    given_on: date
+    wording: str = ""
+    withdrawn_on: date | None = None
+
+
+def check_party(check: FieldValidator, territory: Territory) -> None:
+    """Validate and normalize the identifiers and contact details of a new or edited party."""
+    check.collapse_all_spaces("notes")
+    check.parse("siret", check_siret)
+    check.parse("ridet", check_ridet)
+    check.parse("vat_number", check_vat)
+    check.parse("ape", check_ape)
+    check.parse("email", check_email)
+    country = getattr(check.request, "country", "FR")
+    if country in ("", "FR", "NC", UNCHANGED):
+        check.parse("postcode", lambda text: check_postcode(text, territory.value))
+    postcode = getattr(check.request, "postcode", "")
+    for phone in ("phone", "mobile"):
+        check.parse(
+            phone, lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else "")
+        )
+    check.parse("iban", check_iban)
+    check.parse_choice("channel", Channel)
+
+
+def check_decision(check: FieldValidator, state: State, decided_by: str, reason: str) -> None:
+    """Require the deciding committee and the reason when a member is struck off or excluded."""
+    if state in DECIDED:
+        if not decided_by:
+            check.add_error("decided_by", N_("Name the body that decided: the statutes give it this power."))
+        if not reason:
+            check.add_error("reason", N_("Give the reason of the decision."))
+
+
+def validate_contact(check: FieldValidator, prefix: str, contact: NewContact, territory: Territory) -> NewContact:
+    """Return a normalized copy of a contact, adding its errors to ``check`` under ``prefix``."""
+    contact = replace(contact)
+    inner = FieldValidator(contact)
+    inner.collapse_all_spaces()
+    if contact.person_id is None:
+        inner.require("last_name", N_("A person needs a family name."))
+    inner.parse("email", check_email)
+    for phone in ("phone", "mobile"):
+        inner.parse(phone, lambda text: check_phone(text, territory.value))
+    check.merge_errors(prefix, inner)
+    return contact
+
+
+def validate_address(check: FieldValidator, prefix: str, address: NewAddress, territory: Territory) -> NewAddress:
+    """Return a normalized copy of an address, adding its errors to ``check`` under ``prefix``."""
+    address = replace(address)
+    inner = FieldValidator(address)
+    inner.collapse_all_spaces()
+    if address.country in ("", "FR", "NC"):
+        inner.parse("postcode", lambda text: check_postcode(text, territory.value))
+    check.merge_errors(prefix, inner)
+    return address
+
+
+_LARGEST_HEADCOUNT = 10_000_000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewMemberData(MemberFacts):
+    """Hold a complete, already validated member for bulk insertion.
+
+    An empty ``number`` is taken from the counter. An empty ``departement`` is computed from the address; a given one
+    counts as set by hand. ``left_on`` and ``state`` can describe a membership that has already ended.
+    """
+
+    kind: PartyKind = PartyKind.ORGANISATION
+    headcount: int | None = None
+    headcount_on: date | None = None
+    left_on: date | None = None
+    state: State = State.ACTIVE
+    state_since: date | None = None
+    domains: tuple[str, ...] = ()
+    contacts: tuple[NewContact, ...] = ()
+    addresses: tuple[NewAddress, ...] = ()
+    consents: tuple[NewConsent, ...] = ()
+    former_names: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddMember(NewMemberData):
+    """Add one member with its contacts.
+
+    Raises ``ValidationError``, in which contact fields are named like ``contacts.0.email``.
+    """
+
+    territory: Territory = Territory.METROPOLE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.parse_choice("kind", PartyKind)
+        check_party(check, self.territory)
+        check.parse_choice("state", State)
+        if self.kind is PartyKind.PERSON:
+            check.require("last_name", N_("A person needs a family name."))
+        else:
+            check.require("name", N_("An organisation needs a name."))
+        check.check_range("headcount", 0, _LARGEST_HEADCOUNT)
+        if self.left_on and self.joined_on and self.left_on < self.joined_on:
+            check.add_error("left_on", N_("A member leaves after having joined."))
+        checked = tuple(
+            validate_contact(check, f"contacts.{index}.", contact, self.territory)
+            for index, contact in enumerate(self.contacts)
+        )
+        object.__setattr__(self, "contacts", checked)
+        addresses = tuple(
+            validate_address(check, f"addresses.{index}.", address, self.territory)
+            for index, address in enumerate(self.addresses)
+        )
+        object.__setattr__(self, "addresses", addresses)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+@with_optional_fields(MemberFacts)
+class EditMember:
+    """Change the given fields of a party and of its current membership.
+
+    ``domains``, ``former_names`` and ``addresses`` replace the existing ones. A given ``departement`` is kept; an empty
+    one is recomputed. The versions are those that the user saw. Raises ``ValidationError``.
+    """
+
+    party_id: int
+    version: int
+    membership_version: int | None = None
+    territory: Territory = Territory.METROPOLE
+    domains: tuple[str, ...] | Unchanged = UNCHANGED
+    former_names: tuple[str, ...] | Unchanged = UNCHANGED
+    addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
+
+    if TYPE_CHECKING:
+
+        def __init__(self, **values: Any) -> None: ...
+        def __getattr__(self, name: str) -> Any: ...
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check_party(check, self.territory)
+        check.require("number", N_("A member needs a number."))
+        if self.parent_id == self.party_id:
+            check.add_error("parent_id", N_("A member cannot be its own group."))
+        if not isinstance(self.addresses, Unchanged):
+            addresses = tuple(
+                validate_address(check, f"addresses.{index}.", address, self.territory)
+                for index, address in enumerate(self.addresses)
+            )
+            object.__setattr__(self, "addresses", addresses)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetHeadcount:
+    """Record an organisation's number of jobs on a date, replacing any count for the same date."""
+
+    party_id: int
+    count: int
+    counted_on: date
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.check_range("count", 0, _LARGEST_HEADCOUNT)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddContact:
+    """Add a person as a contact of an organisation."""
+
+    organisation_id: int
+    contact: NewContact
+    territory: Territory = Territory.METROPOLE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        object.__setattr__(self, "contact", validate_contact(check, "", self.contact, self.territory))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+@with_optional_fields(NewContact, exclude=("person_id", "since"))
+class EditContact:
+    """Change a contact and its person. ``roles`` replaces the roles from ``roles_since`` (default: today)."""
+
+    contact_id: int
+    version: int | None = None
+    territory: Territory = Territory.METROPOLE
+    roles_since: date | None = None
+
+    if TYPE_CHECKING:
+
+        def __init__(self, **values: Any) -> None: ...
+        def __getattr__(self, name: str) -> Any: ...
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("last_name", N_("A person needs a family name."))
+        check.parse("email", check_email)
+        for phone in ("phone", "mobile"):
+            check.parse(phone, lambda text: check_phone(text, self.territory.value))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddConsent:
+    """Record a person's consent to a purpose, with its date and text, or an opt-out (GDPR-1)."""
+
+    party_id: int
+    purpose: str
+    given_on: date
+    wording: str = ""
+    is_refused: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("purpose")
+        check.require("given_on")
+        check.check_years()
+        check.require("purpose", N_("Say what the consent is for."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveCategory:
+    """Add a member category, or change the one with this ``id``."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    position: int = 0
+    is_voting: bool = True
+    is_honorary: bool = False
+    votes: int = 1
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name")
+        check.check_range("votes", 0, 1000)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveCustomField:
+    """Add a custom member field, or change the one with this ``id``. A choice field needs ``choices``."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    kind: ExtraKind = ExtraKind.TEXT
+    choices: tuple[str, ...] = ()
+    position: int = 0
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name")
+        check.parse_choice("kind", ExtraKind)
+        choices = tuple(
+            {normalize(choice): collapse_spaces(choice) for choice in self.choices if choice.strip()}.values()
+        )
+        object.__setattr__(self, "choices", choices if self.kind is ExtraKind.CHOICE else ())
+        if self.kind is ExtraKind.CHOICE and len(choices) < 2:
+            check.add_error("choices", N_("Type at least two choices, each followed by Enter."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveList:
+    """Save member filter criteria under a name, or change the saved list with this ``id``."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    criteria: tuple[Criterion, ...]
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name")
+        if not self.criteria:
+            check.add_error("criteria", N_("Add at least one criterion."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveCollege:
+    """Add a college of voters, or change the one with this ``id``.
+
+    ``weight`` is its exact share, e.g. « 3/5 » or « 60 % » (AG-28).
+    """
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    position: int = 0
+    weight: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
+        check.require("name")
+        check.parse("weight", lambda text: str(parse_exact_share(text)))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChangeState:
+    """Move the current membership of a party to another state (COT-10).
+
+    Striking off and exclusion need the deciding committee and the reason (COT-9). A future date schedules the change.
+    ``cancels_dues`` cancels unpaid dues when the membership ends.
+    """
+
+    party_id: int
+    state: State
+    since: date
+    decided_by: str = ""
+    reason: str = ""
+    cancels_dues: bool = False
+    version: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("decided_by", "reason")
+        check.parse_choice("state", State)
+        check_decision(check, self.state, self.decided_by, self.reason)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Readmit:
+    """Open a new membership, with the same number, for a party whose last one ended."""
+
+    party_id: int
+    category_id: int
+    joined_on: date
+    college_id: int | None = None
+    admitted_by: str = ""
+    admitted_on: date | None = None
+    state: State = State.ACTIVE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("admitted_by")
+        if self.state in ENDED:
+            check.add_error("state", N_("A new membership cannot begin by ending."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AdmitMembers:
+    """Record a committee's decision to admit members on a date.
+
+    Candidates become active. Other members get the decision unless they already have one.
+    """
+
+    party_ids: tuple[int, ...]
+    admitted_on: date | None
+    admitted_by: str
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("admitted_by")
+        if not self.party_ids:
+            check.add_error("party_ids", N_("Select the members to change first."))
+        check.require("admitted_on", N_("Type the day on which they were admitted."))
+        check.require("admitted_by", N_("Say who admitted them: the board, the assembly…"))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BulkChange:
+    """Change the same fields of many members in one step. Omitted fields stay unchanged.
+
+    ``state`` goes with ``since``, ``decided_by`` and ``reason`` as in :class:`ChangeState`.
+    """
+
+    party_ids: tuple[int, ...]
+    category_id: int | Unchanged = UNCHANGED
+    college_id: int | Unchanged | None = UNCHANGED
+    channel: Channel | Unchanged = UNCHANGED
+    departement: str | Unchanged = UNCHANGED
+    add_domains: tuple[str, ...] = ()
+    remove_domains: tuple[str, ...] = ()
+    state: State | Unchanged = UNCHANGED
+    since: date | None = None
+    decided_by: str = ""
+    reason: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        if not self.party_ids:
+            check.add_error("party_ids", N_("Select the members to change first."))
+        if not isinstance(self.state, Unchanged):
+            check.require("since", N_("Type the date from which the new state holds."))
+            check_decision(check, self.state, self.decided_by, self.reason)
+        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
+        if all(value is UNCHANGED for value in changes) and not self.add_domains and not self.remove_domains:
+            check.add_error("category_id", N_("Choose at least one thing to change."))
+        check.finish()
