@@ -149,6 +149,17 @@ def test_public_holidays_are_those_of_the_place() -> None:
     assert "24/09/2027" in format_holiday_warning([date(2027, 9, 24)], Territory.CALEDONIE, "98800")
 
 
+def test_commission_is_a_kind_only_while_that_feature_is_on_or_an_event_has_it(app: Application) -> None:
+    def is_listed() -> bool:
+        return "Commission" in [kind.name for kind in app.events.kinds()]
+
+    assert is_listed()
+    app.association.set_feature_enabled("volunteering", False)
+    assert not is_listed()
+    add_events(app, build_event(MAY, "A", EventKind.COMMISSION))
+    assert is_listed()
+
+
 def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -> None:
     key = app.events.save_kind(SaveEventKind(name="Matinale"))
     add_events(

@@ -18,6 +18,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import name_key, normalize, parse_search_terms, search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_registration_payments
 from secretariat.features.events.rows import (
@@ -371,7 +372,10 @@ _VENUE_HISTORY = timedelta(days=3 * 365)
 
 
 def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
-    """Load all event kinds, offered or not: custom ones by name, then the built-in ones."""
+    """Load all event kinds, offered or not: custom ones by name, then the built-in ones.
+
+    « Commission » is left out while that feature is off, unless an event has this kind.
+    """
     used = select(Event.kind, Event.kind_id, func.count()).group_by(Event.kind, Event.kind_id)
     counts = {build_kind_key(kind, kind_id): count for kind, kind_id, count in session.execute(used)}
     records = session.scalars(select(CustomEventKind)).all()
@@ -379,9 +383,12 @@ def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
     custom = sorted(
         (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
     )
+    has_commissions = (
+        "volunteering" in load_enabled_features(session) or build_kind_key(EventKind.COMMISSION, None) in counts
+    )
     entries: list[tuple[EventKind, int | None, CustomEventKind | None]] = [
         *((DEFAULT_KIND_BY_GROUP[record.family], record.id, record) for record in custom),
-        *((kind, None, renamed.get(kind)) for kind in EventKind),
+        *((kind, None, renamed.get(kind)) for kind in EventKind if has_commissions or kind is not EventKind.COMMISSION),
     ]
     return tuple(
         EventKindRow(

@@ -1,0 +1,58 @@
+"""Test the switches of the optional features, through the command line."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.helpers.cli.runner import Run
+
+
+@pytest.fixture
+def file(run: Run, tmp_path: Path) -> Path:
+    path = tmp_path / "chorale.secretariat"
+    assert run("new", path, "--name", "Chorale").code == 0
+    return path
+
+
+def list_switched_off(run: Run, file: Path) -> list[str]:
+    features = json.loads(run("--db", file, "features", "list", "--json").out)
+    assert {"bank", "press"} <= {feature["name"] for feature in features}
+    return [feature["name"] for feature in features if not feature["enabled"]]
+
+
+def test_a_switch_is_kept_in_the_file_and_can_be_undone(run: Run, file: Path) -> None:
+    assert list_switched_off(run, file) == []
+    assert run("--db", file, "features", "off", "press").out == "Fonctionnalité «\xa0Presse\xa0» désactivée\n"
+    assert list_switched_off(run, file) == ["press"]
+    assert run("--db", file, "undo").code == 0
+    assert list_switched_off(run, file) == []
+
+
+@pytest.mark.parametrize(
+    ("name", "command"),
+    [
+        ("bank", "bank list"),
+        ("charters", "pledges"),
+        ("evoting", "votes 2027-AGO-01 questions"),
+        ("grants", "subsidies"),
+        ("invoices", "invoices list"),
+        ("newsletter", "mail letter show"),
+        ("projects", "projects"),
+    ],
+)
+def test_a_command_of_a_feature_that_is_off_says_how_to_switch_it_on(
+    run: Run, file: Path, name: str, command: str
+) -> None:
+    run("--db", file, "features", "off", name)
+    refused = run("--db", file, *command.split())
+    assert refused.code == 1
+    assert refused.err.endswith(f"features on {name}\n")
+    run("--db", file, "features", "on", name)
+    assert "features on" not in run("--db", file, *command.split()).err
+
+
+def test_a_feature_that_is_always_on_has_no_switch(run: Run, file: Path) -> None:
+    assert run("--db", file, "features", "off", "members").code == 2
