@@ -74,7 +74,8 @@ def test_scripts_that_made_files_are_never_edited() -> None:
         for path in sorted((get_migrations_folder() / "versions").glob("0*.py"))
     }
     assert {name: digests.get(name) for name in FROZEN} == FROZEN
-    assert len(digests) - len(FROZEN) <= 1, "all but the newest script have made files: freeze them too"
+    missing = {name: digest for name, digest in list(digests.items())[:-1] if name not in FROZEN}
+    assert not missing, f"all but the newest script have made files: add {missing} to FROZEN"
 
 
 @pytest.mark.parametrize("revision", ["0002", get_head_revision()])

@@ -40,7 +40,10 @@ def add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | 
     Raises ``ValidationError`` if a task is invalid.
     """
     for text, due_on in tasks:
-        _add_task(unit, SaveTask(party_id=party_id, text=text, due_on=due_on, assignee=unit.actor))
+        checked = SaveTask(text=text, due_on=due_on, assignee=unit.actor)
+        unit.add(
+            Task(party_id=party_id, text=checked.text, due_on=due_on, assignee=checked.assignee, author=unit.actor)
+        )
 
 
 def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
@@ -57,10 +60,6 @@ def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
         if concerns_person and not task.text.startswith(prefix) and task.id not in unit.find_changed_rows(Task, "text"):
             task.text = f"{prefix} {task.text}"
     unit.session.flush()
-
-
-def _add_task(unit: WriteUnit, command: SaveTask) -> None:
-    unit.save(Task, None, command, author=unit.actor)
 
 
 def flag_tasks_on_death(unit: WriteUnit) -> None:
