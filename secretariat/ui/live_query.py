@@ -116,7 +116,8 @@ class LiveQuery(QObject):
                 return read(app)
 
         def deliver(show: Callable[[Any], object] | None, result: Any) -> None:
-            if generation == self._generation:
+            # A result may already be on its way when the association is closed.
+            if generation == self._generation and app is self._context.app:
                 self._job, self._tables, self._is_stale = None, frozenset(tables), False
                 if show is not None:
                     show(result)

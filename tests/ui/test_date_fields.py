@@ -18,6 +18,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.features.dues.ui.due_and_payment_side_forms import build_cancel_payment_form
 from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
+from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -43,7 +44,7 @@ MEANING = {
     ),
     **dict.fromkeys(("received_on", "answered_on"), DateTense.PAST),
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
-    **dict.fromkeys(("embargo_on",), DateTense.COMING),
+    **dict.fromkeys(("embargo_on", "repeat_until", "day"), DateTense.COMING),
     "noted_on": DateTense.PAST,
     "aid_on": DateTense.PAST,
     "voted_on": DateTense.PAST,
@@ -74,7 +75,10 @@ MEANING = {
 
 
 def _find_tense(call: CallSite) -> DateTense | None:
-    values = (resolve(call.module, argument) for argument in call.node.args)
+    values = (
+        resolve(call.module, argument)
+        for argument in (*call.node.args, *(keyword.value for keyword in call.node.keywords))
+    )
     return next((value for value in values if isinstance(value, DateTense)), None)
 
 
@@ -93,7 +97,9 @@ def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, DateTense | None]]
     A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
     """
     for call in calls:
-        if _forwards_tense(call):
+        if call.caller is RecordForm.add_date:  # its tense is required, which tells it from the method of ``Columns``
+            yield from ((repr(outer), tense) for outer in find_calls(call.caller) if (tense := _find_tense(outer)))
+        elif _forwards_tense(call):
             outer_calls = [outer for outer in list_calls(call.module) if outer.is_call_of(call.caller)]
             yield from list(_fields(outer_calls)) or [(repr(call), None)]
         elif not _reads_stored_tense(call):

@@ -101,7 +101,7 @@ def signed_forms(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def signing(form: FormWidget, parent: QWidget | None = None) -> None:
         build(form, parent)
-        frame = sys._getframe(1)
+        frame = sys._getframe(2 if isinstance(form, RecordForm) else 1)
         form.setProperty("maker", f"{frame.f_globals['__name__']}:{frame.f_code.co_qualname}".removesuffix(".__init__"))
 
     monkeypatch.setattr(FormWidget, "__init__", signing)

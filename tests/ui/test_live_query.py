@@ -230,3 +230,13 @@ def test_what_a_view_has_shown_by_itself_may_lead_to_other_tables(
     app.members.save_college(SaveCollege(name="Territoires"))
     settle()
     assert view.answers[-1][-1:] == ["Territoires"]
+
+
+def test_a_result_that_arrives_after_the_association_was_left_is_not_shown(context: UiContext, settle: Settle) -> None:
+    view = View(context)
+    view.show()
+    assert view.live.is_loading
+    app, context.app = context.app, None
+    settle()
+    context.app = app
+    assert not view.answers

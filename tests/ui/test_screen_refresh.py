@@ -127,6 +127,7 @@ def _today(app: Application) -> date:
 
 # No action above concerns them.
 UNTOUCHED = {
+    "features",  # test_navigation.py
     "projects",
     "press releases",
     "press contacts",
@@ -241,6 +242,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     try:
         fresh.open_target(address)
         settle(fresh)
+        show(fresh, "tasks by objective")  # Accueil remembers this choice, which the other window made above
         for name in [key for key in SCREENS if key != "events"]:  # whose panel shows the event looked at last
             seen = []
             for main_window in (window, fresh):

@@ -284,7 +284,7 @@ class PressContactList(ListPage[PressContactRow]):
             "refuses", _("Press releases"), bool(row and row.refused_on), text=_("Wants no more"), span=6
         )
         day = row.heard_on if row else self.context.today()
-        heard_on = form.add_date("heard_on", _("Last exchange"), day, required=True, span=8)
+        heard_on = form.add_date("heard_on", _("Last exchange"), day, required=True, tense=DateTense.PAST, span=8)
 
         def fill_from_colleague() -> None:
             colleagues = (contact for contact in self.rows if name_key(contact.medium) == name_key(medium()))
@@ -379,7 +379,9 @@ class PressCoverageList(ListPage[CoverageRow]):
             "medium", _("Medium"), row.medium if row else "", required=True, suggestions=media, span=6
         )
         day = row.published_on if row else self.context.today()
-        published_on = form.add_date("published_on", _("Published on"), day, required=True, span=6)
+        published_on = form.add_date(
+            "published_on", _("Published on"), day, required=True, tense=DateTense.PAST, span=6
+        )
         link = form.add_text("link", _("Link"), row.link if row else "")
         author = form.add_text("author", _("Written by"), row.author if row else "", suggestions=authors, span=6)
         dispatch = form.add_text(

@@ -114,13 +114,13 @@ class RecordForm(FormWidget):
         value: date | None,
         *,
         required: Literal[True],
-        tense: DateTense = ...,
+        tense: DateTense,
         **options: Unpack[FieldOptions],
     ) -> Callable[[], date]: ...
 
     @overload
     def add_date(
-        self, key: str, label: str, value: date | None, *, tense: DateTense = ..., **options: Unpack[FieldOptions]
+        self, key: str, label: str, value: date | None, *, tense: DateTense, **options: Unpack[FieldOptions]
     ) -> Callable[[], date | None]: ...
 
     def add_date(
@@ -130,7 +130,7 @@ class RecordForm(FormWidget):
         value: date | None,
         *,
         required: bool = False,
-        tense: DateTense = DateTense.PAST,
+        tense: DateTense,
         **options: Unpack[FieldOptions],
     ) -> Callable[[], date | None]:
         """Add a date; ``tense`` decides the year of a date typed without one."""

@@ -390,6 +390,11 @@ def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWi
 
 
 # By tab: what builds each form, and how to open it.
+def rename_an_objective(window: MainWindow) -> None:
+    dialog = open_objective_dialog(get_members_page(window), window.context.opened.notes.objectives()[0])
+    dialog.form.fields["title"].control.setText("Déménager")  # saving an unchanged form records nothing
+
+
 OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "members": [
         (MemberForm, lambda window: window.new_record()),
@@ -407,10 +412,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (BulkEditDialog._build_form, of_many),
     ],
     "members, notes": [
-        (
-            open_objective_dialog,
-            lambda window: open_objective_dialog(get_members_page(window), window.context.opened.notes.objectives()[0]),
-        ),
+        (open_objective_dialog, rename_an_objective),
         (open_task_dialog, lambda window: open_task_editor(get_members_page(window), party=(company(window).id, ""))),
         (open_note_dialog, a_note),
     ],

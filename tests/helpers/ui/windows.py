@@ -146,5 +146,5 @@ def find_settings(window: MainWindow) -> SettingsDialog:
 
 
 def show_first_page(window: MainWindow, tab: str) -> None:
-    """Show the first page of a tab, whichever was visited last."""
-    window.show_page(next(spec.key for spec in PAGES.all() if spec.tab == tab))
+    """Show the first page of a tab, whichever was visited last; or the page with this key, if it is not a tab."""
+    window.show_page(next((spec.key for spec in PAGES.all() if spec.tab == tab), tab))

@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import column, divider_line, label, r
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SIZE = QSize(1200, 690)
-_NAV_WIDTH = 228
+_NAV_WIDTH = 220
 
 
 def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
