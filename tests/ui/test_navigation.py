@@ -164,3 +164,24 @@ def test_help_markers_name_features_and_are_never_shown(language: str) -> None:
         assert set(re.findall(r"<!-- /?(\w+) -->", source)) <= get_features().keys() - ALWAYS_ON
         for features in (ALWAYS_ON, get_features()):
             assert "<!--" not in read_help_page(page, features, language)
+
+
+def test_no_button_has_the_focus_when_a_file_opens(opened: MainWindow) -> None:
+    assert opened.focusWidget() is opened.current_page()
+
+
+def test_a_narrow_header_names_the_current_tab_only(opened: MainWindow) -> None:
+    opened.resize(1000, 600)
+    settle(opened)
+    opened.show_tab(Tab.EVENTS)
+    assert [tab for tab in Tab if opened.header.tab(tab).text()] == [Tab.EVENTS]
+
+
+@pytest.mark.parametrize("is_enabled", [True, False])
+def test_the_statutes_mention_advance_votes_only_with_online_voting(opened: MainWindow, is_enabled: bool) -> None:
+    switch(opened, "evoting", is_enabled)
+    opened.show_settings("statutes")
+    settle(opened)
+    settings = find_settings(opened)
+    assert any("advance" in line.id for line in settings.section("statutes").model.rows) is is_enabled
+    settings.reject()

@@ -6,11 +6,11 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.routes import MemberRoute
+from secretariat.core.routes import DuesRoute, MemberRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.invoices import InvoiceRow
@@ -33,7 +33,7 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
-from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -52,6 +52,9 @@ class InvoicesPage(ListPage[ListedInvoice]):
     empty_icon = "file"
     empty_title = N_("No invoice")
     empty_hint = N_("To issue an invoice, right-click a due in “Dues”.")
+
+    def build_empty_actions(self) -> list[QPushButton]:
+        return [button(_("See the dues"), "primary", on=lambda: self.context.go_to(DuesRoute()))]
 
     def load(self, app: Application) -> Sequence[ListedInvoice]:
         return app.service(InvoicesService).listed_invoices()

@@ -166,6 +166,15 @@ class ModalDialog(QDialog):
     def showEvent(self, event: QShowEvent) -> None:
         """Fit and centre the dialog in its parent window, and dim that window."""
         super().showEvent(event)
+        self._fit_to_window()
+
+    def set_preferred_size(self, size: QSize) -> None:
+        """Resize the dialog within its window, whether or not it is on the screen yet."""
+        self._preferred_size = size
+        if self.isVisible():
+            self._fit_to_window()
+
+    def _fit_to_window(self) -> None:
         window = self.parentWidget()
         if window is not None and window.isVisible():
             is_low = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar
 
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.ui.actions import act
@@ -73,7 +73,7 @@ class ListPage(Page, Generic[R]):
         )
         self.list.get_name = next((entry for entry in columns if entry.kind == "strong"), columns[0]).text
         self.inspector = RecordInspector()
-        empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint))
+        empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
         self.pane = ListPane(context, self.list, self.inspector, empty)
         self.toolbar = Toolbar()
         self.setLayout(column(self.toolbar, (self.pane, 1), spacing=0))
@@ -123,6 +123,10 @@ class ListPage(Page, Generic[R]):
     def list_actions(self, row: R) -> list[MenuItem]:
         """List what can be done with a row, the most useful first."""
         return [self.get_edit_action(row), self.get_delete_action(row)]
+
+    def build_empty_actions(self) -> list[QPushButton]:
+        """Build the buttons shown instead of an empty list."""
+        return []
 
     def list_filters(self) -> list[tuple[str, str, Callable[[R], bool]]]:
         """List the (key, label, predicate) of the filter chips that follow « Tous »."""

@@ -156,6 +156,8 @@ class WindowHeader(QFrame):
     def show_tab(self, key: str) -> None:
         """Mark a tab as the current one."""
         self._tabs[key].setChecked(True)
+        if not all(button.text() for button in self._tabs.values()):
+            self._fit()
 
     def tab(self, key: str) -> QPushButton:
         return self._tabs[key]
@@ -182,14 +184,15 @@ class WindowHeader(QFrame):
         self._fit()
 
     def _fit(self) -> None:
-        """Fit the header to its width by hiding the search field, then the tab labels."""
+        """Fit the header to its width by hiding the search field, then the other tabs' labels, then all."""
         self.search.fit_hint()
         self._demonstration.setVisible(self._is_demonstration)
-        for has_search, has_labels in ((True, True), (False, True), (False, False)):
+        current = [tab for tab in Tab if self._tabs[tab].isChecked()]
+        for has_search, labelled in ((True, list(Tab)), (False, list(Tab)), (False, current), (False, [])):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
             for tab, (title, _icon) in TAB_LABELS_AND_ICONS.items():
-                self._tabs[tab].setText(_(title).replace("&", "&&") if has_labels else "")
+                self._tabs[tab].setText(_(title).replace("&", "&&") if tab in labelled else "")
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return

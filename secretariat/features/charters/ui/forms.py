@@ -64,7 +64,7 @@ def open_charter_dialog(
     dialog = FormDialog(
         page,
         form,
-        title=_("New text") if charter is None else charter.title,
+        title=_("New charter") if charter is None else charter.title,
         verb=_("Save"),
         make=build_command,
         send=lambda command: saved_ids.append(context.opened.service(ChartersService).save_charter(command)),

@@ -204,7 +204,9 @@ class ChartersPage(Page):
             _("No charter or manifesto yet"),
             _("Type the text once: who signed which version, the letters and the lists follow."),
         )
-        self.empty.set_actions([button(_("New text"), "primary", icon="plus", on=self.create_charter)] * self.can_write)
+        self.empty.set_actions(
+            [button(_("New charter"), "primary", icon="plus", on=self.create_charter)] * self.can_write
+        )
         self.split = ListPane(context, self.list, self.side, self.empty, self.card)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
         self.live = LiveQuery(self, context, self._load_data, self._show_data)
@@ -213,7 +215,7 @@ class ChartersPage(Page):
     def _build_bar(self) -> None:
         self.charter_selector = with_accessible_name(ComboField(), _("Text"), min_width=240, max_width=420)
         self.charter_selector.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
-        self.add_charter_button = button(_("New text"), icon="plus", on=self.create_charter)
+        self.add_charter_button = button(_("New charter"), icon="plus", on=self.create_charter)
         self.add_charter_button.setEnabled(self.can_write)
         self.bar = Toolbar()
         self.bar.add_left(label(_("Charters"), "sub"), 8, self.charter_selector)

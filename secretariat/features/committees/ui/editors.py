@@ -172,7 +172,7 @@ class CommitteeEditor(RecordEditor):
         self._default_kind = kinds[0]
         form = FormWidget()
         form.add("name", _("Name"), QLineEdit(), required=True)
-        form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]), 6)
+        form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]))
         seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
         form.add("seats", _("Seats"), seats, 6, help=_("Empty: no limit"))
         form.add("min_seats", _("Fewest persons"), CountEdit(), 6)

@@ -174,6 +174,15 @@ class EventDetail:
         return min((row.arrived_at for row in self.registrations if row.arrived_at is not None), default=None)
 
 
+@dataclass(frozen=True, slots=True)
+class EventSlot:
+    """Hold what two copies of an event never share: title, place and local start, which is naive."""
+
+    title: str
+    place: str
+    starts_at: datetime
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventDefaults:
     """Hold the defaults for a new event: time zone, currency, today's date and the association's location."""

@@ -119,6 +119,15 @@ def format_date_count(days: Sequence[date]) -> str:
     )
 
 
+def format_new_date_count(days: Sequence[date], existing_count: int) -> str:
+    """Say how many events these new dates make, and how many others of the series already exist."""
+    if not existing_count:
+        return format_date_count(days)
+    existing = ngettext("{count} event already exists.", "{count} events already exist.", existing_count)
+    creation = _("To create: {events}", events=format_date_count(days)) if days else _("No new event.")
+    return f"{creation} {existing}"
+
+
 def format_holiday_warning(days: Iterable[date], territory: Territory, postcode: str) -> str:
     """Name the public holidays among the dates, or return an empty string. ``postcode`` adds the local ones."""
     holidays = [

@@ -47,6 +47,7 @@ from secretariat.features.events.rows import (
     EventDefaults,
     EventDetail,
     EventRow,
+    EventSlot,
     ParticipantSuggestion,
     PromotedParticipant,
     VenueRow,
@@ -224,6 +225,15 @@ class EventsService(EventKindActions, RegistrationActions):
             postcode = unit.session.scalar(select(Association.postcode)) or ""
         today = self._store.clock.today(zone)
         return EventDefaults(time_zone=zone, currency=code, today=today, territory=territory, postcode=postcode)
+
+    def load_slots(self) -> dict[int, EventSlot]:
+        """Return the slot of every event by id, to foresee which copies would be skipped."""
+        with self._store.read() as unit:
+            rows = unit.session.execute(select(Event.id, Event.title, Event.place, Event.starts_at, Event.time_zone))
+            return {
+                event_id: EventSlot(title, place, starts_at.astimezone(ZoneInfo(zone)).replace(tzinfo=None))
+                for event_id, title, place, starts_at, zone in rows
+            }
 
     def create_event(self, command: CreateEvent) -> int:
         """Create an event, with hours in the association's time zone, and its repetitions; return the first id."""

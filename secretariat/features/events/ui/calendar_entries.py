@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import pairwise, takewhile
@@ -12,7 +12,8 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
-from secretariat.features.events.rows import EventDefaults, EventKindRow, VenueRow, YearCounts
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.events.rows import EventDefaults, EventKindRow, EventSlot, VenueRow, YearCounts
 from secretariat.features.events.rules import EventGroup
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
@@ -69,9 +70,14 @@ def get_entry_heading(entry: EventCalendarEntry, today: date) -> tuple[object, s
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearCalendar:
-    """Hold a year's calendar entries in time order, its counts and the choices of the event form."""
+    """Hold a year's calendar entries in time order, its counts and the choices of the event form.
+
+    ``seasons`` are the association's years that hold its first and its last day; the entries cover them too.
+    """
 
     year: int
+    seasons: tuple[MembershipPeriod, MembershipPeriod]
+    slots: Mapping[int, EventSlot]
     entries: tuple[EventCalendarEntry, ...]
     counts: YearCounts
     defaults: EventDefaults
@@ -82,7 +88,14 @@ class YearCalendar:
     def get_month_entries(self, day: date) -> list[EventCalendarEntry]:
         """Return the entries that overlap the month of ``day``."""
         first = day.replace(day=1)
-        last = add_months(first, 1) - timedelta(days=1)
+        return self.get_entries_between(first, add_months(first, 1) - timedelta(days=1))
+
+    def get_season(self, day: date) -> MembershipPeriod:
+        """Return the season of a day of this year."""
+        return self.seasons[0] if day <= self.seasons[0].ends_on else self.seasons[1]
+
+    def get_entries_between(self, first: date, last: date) -> list[EventCalendarEntry]:
+        """Return the entries that overlap these days, both included."""
         return [entry for entry in self.entries if entry.starts_at.date() <= last and entry.last_on >= first]
 
     def get_year_entries(self, year: int) -> list[EventCalendarEntry]:
@@ -92,8 +105,9 @@ class YearCalendar:
 
 def load_year_calendar(app: Application, year: int) -> YearCalendar:
     """Load a year of events and meetings; runs outside the UI thread."""
+    seasons = app.association.period(date(year, 1, 1)), app.association.period(date(year, 12, 31))
     # The weeks at both ends of the year show days of its neighbours.
-    first, last = date(year, 1, 1) - timedelta(days=7), date(year, 12, 31) + timedelta(days=7)
+    first, last = seasons[0].starts_on - timedelta(days=7), seasons[1].ends_on + timedelta(days=7)
     defaults, features = app.events.defaults(), app.enabled_features
     loaders = EVENT_ORGANISERS.enabled(features)
     events = [build_event_entry(row if loaders else replace(row, body="")) for row in app.events.rows(first, last)]
@@ -101,6 +115,8 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
     entries = tuple(sorted([*events, *others], key=lambda entry: (entry.starts_at, entry.id)))
     return YearCalendar(
         year=year,
+        seasons=seasons,
+        slots=app.events.load_slots(),
         entries=entries,
         counts=app.events.counts(year),
         defaults=defaults,

@@ -20,7 +20,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.events.commands import CreateEvent, DuplicateEvents, EditEvent
 from secretariat.features.events.routes import EventSettingsRoute
-from secretariat.features.events.rows import EventDefaults, EventDetail, EventKindRow, EventRow, VenueRow
+from secretariat.features.events.rows import EventDefaults, EventDetail, EventKindRow, EventRow, EventSlot, VenueRow
 from secretariat.features.events.rules import EventKind, EventMode, build_kind_key, repetition
 from secretariat.features.events.rules.repetition import WEEK, Frequency, move_to_date, move_to_next_season
 from secretariat.features.events.ui.calendar_entries import YearCalendar
@@ -108,11 +108,11 @@ class DatesSummary(QWidget):
         self.count, self.holidays = label("", wrap=True), label("", tone="warn", wrap=True)
         self.setLayout(column(self.count, self.holidays, spacing=4))
 
-    def show_dates(self, days: Sequence[date], defaults: EventDefaults) -> None:
-        """Describe the dates, or hide the summary if there are none."""
-        self.setHidden(not days)
-        if days:
-            self.count.setText(repetition.format_date_count(days))
+    def show_dates(self, days: Sequence[date], defaults: EventDefaults, existing_count: int = 0) -> None:
+        """Describe the new dates and count the events that exist already, or hide the summary if there are neither."""
+        self.setHidden(not days and not existing_count)
+        if days or existing_count:
+            self.count.setText(repetition.format_new_date_count(days, existing_count))
             self.holidays.setText(repetition.format_holiday_warning(days, defaults.territory, defaults.postcode))
             self.holidays.setVisible(bool(self.holidays.text()))
 
@@ -126,6 +126,7 @@ class EventForm(FormWidget):
         self._start: datetime | None = None
         self.saved_start_date: date | None = None
         self._others: list[EventCalendarEntry] = []
+        self._other_slots: set[EventSlot] = set()
         description = QPlainTextEdit()
         description.setMaximumHeight(80)
         self.is_draft = QCheckBox(_("Draft: not announced, counted nowhere"))
@@ -182,7 +183,15 @@ class EventForm(FormWidget):
         elif first:
             with suppress(ValidationError):  # the field shows the error once it is left
                 dates = repetition.list_series_dates(first, frequency, self.value("repeat_until"))
-        self.series.show_dates(dates, self.defaults)
+        new_dates = [day for day in dates[1:] if not self._is_already_planned(day)]
+        if self.saved_start_date is None:
+            new_dates = dates[:1] + new_dates
+        self.series.show_dates(new_dates, self.defaults, len(dates) - len(new_dates))
+
+    def _is_already_planned(self, day: date) -> bool:
+        title, place = ((self.value(key) or "").strip() for key in ("title", "place"))
+        starts = self.value("starts")
+        return starts is not None and EventSlot(title, place, datetime.combine(day, starts)) in self._other_slots
 
     def _check_series(self, until: date) -> tuple[str, str] | None:
         first, frequency = self.value("starts_on"), self.frequency.value()
@@ -207,6 +216,7 @@ class EventForm(FormWidget):
             groups[event.body_id] = event.body
         self.group.set_options([(None, pgettext("body", "None")), *groups.items()])
         self._others = [entry for entry in agenda.entries if event is None or entry.id != f"event:{event.id}"]
+        self._other_slots = {slot for event_id, slot in agenda.slots.items() if event is None or event_id != event.id}
 
     def set_defaults(self, defaults: EventDefaults) -> None:
         """Apply the association's current date and currency to the form."""

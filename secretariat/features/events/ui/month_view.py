@@ -473,7 +473,7 @@ class EventViewSwitcher(QStackedWidget):
             self.list.blockSignals(False)
         self.setCurrentIndex(1 if self.model.shown_count() else 2)
 
-    def update_empty_state(self, *, text: str, family: str, has_any: bool) -> None:
+    def update_empty_state(self, *, text: str, family: str, has_any: bool, is_season: bool) -> None:
         """Explain why the list is empty (search, filter, month or new file) and offer matching buttons."""
         if text:
             self._empty.set_texts(_("No event matches “{text}”", text=text))
@@ -484,7 +484,10 @@ class EventViewSwitcher(QStackedWidget):
             return
         if family:
             active = _("One filter is active: {name}.", name=family)
-            self._empty.set_texts(_("No event of this kind this month"), active)
+            title = _("No event of this kind this year") if is_season else _("No event of this kind this month")
+            self._empty.set_texts(title, active)
+        elif has_any and is_season:
+            self._empty.set_texts(_("No event this year"), _("Look at another year, or create one."))
         elif has_any:
             self._empty.set_texts(_("No event this month"), _("Look at another month, or create one."))
         else:

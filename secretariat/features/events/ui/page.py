@@ -11,7 +11,6 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
-from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -74,7 +73,7 @@ class EventsPage(Page, ScanHandler):
         self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)
         self.setLayout(column(self.bar, (self._split, 1), spacing=0))
-        self.bar.set_month(self.month.day)
+        self.bar.set_period(self.month.day)
         self._connect()
         self._restore_state()
         self._load(self.month.day.year)
@@ -83,6 +82,7 @@ class EventsPage(Page, ScanHandler):
         self.bar.month_moved.connect(self._move_month)
         self.bar.today_requested.connect(self._go_to_today)
         self.bar.group_chosen.connect(lambda _key: self._show_entries())
+        self.bar.span.chosen.connect(lambda _key: self._show_entries())
         self.bar.create_requested.connect(self.new_record)
         self.bar.repeat_requested.connect(self.repeat_record)
         self.record_actions.repeat_requested.connect(self._repeat)
@@ -111,7 +111,11 @@ class EventsPage(Page, ScanHandler):
 
     def show_subtab(self, key: str) -> None:
         super().show_subtab(key)
+        showed_season = self.bar.shows_season
+        self.bar.set_list_shown(key == _LIST)
         self._show_view()
+        if self.bar.shows_season != showed_season:
+            self._show_entries()
 
     def search_field(self) -> SearchField:
         """Switch to the list view and return the field that searches the year's events."""
@@ -172,7 +176,7 @@ class EventsPage(Page, ScanHandler):
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
-        title = _("Events {month}", month=locale_formatting.format_month_year(self.month.day))
+        title = _("Events {month}", month=self.bar.month.text())
         if self.views.shows_month:
             return ExportableList(title=title, columns=build_event_columns(), rows=self._get_filtered_entries())
         return replace(build_exportable_list(self.list), title=title)
@@ -241,13 +245,16 @@ class EventsPage(Page, ScanHandler):
     # Showing
 
     def _get_filtered_entries(self) -> tuple[EventCalendarEntry, ...]:
-        """Return the month's entries in the selected family, or the year's while searching."""
+        """Return the entries of the month or season in the selected family, or the year's while searching."""
         return tuple(filter_entries_by_group(self._get_period_entries(), self.bar.group))
 
     def _get_period_entries(self) -> list[EventCalendarEntry]:
         if self._loaded is None:
             return []
         day = self.month.day
+        if self.bar.shows_season:
+            season = self._loaded.get_season(day)
+            return self._loaded.get_entries_between(season.starts_on, season.ends_on)
         return self._loaded.get_year_entries(day.year) if self.bar.is_searching else self._loaded.get_month_entries(day)
 
     def _show_entries(self) -> None:
@@ -260,7 +267,7 @@ class EventsPage(Page, ScanHandler):
             for key, _label in event_text.list_group_filters()
         }
         self.bar.set_counts({ALL_GROUPS: len(view), **counts})
-        self.bar.set_month(self.month.day)
+        self.bar.set_period(self.month.day, self._loaded.get_season(self.month.day))
         self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
         self.model.replace(self._get_filtered_entries())
         self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
@@ -275,7 +282,12 @@ class EventsPage(Page, ScanHandler):
         if self._loaded is not None and not self.model.shown_count():
             family_name = dict(event_text.list_group_filters()).get(self.bar.group, "")
             text = self.bar.search.text() if self.bar.is_searching else ""
-            self.views.update_empty_state(text=text, family=family_name, has_any=bool(self._loaded.entries))
+            self.views.update_empty_state(
+                text=text,
+                family=family_name,
+                has_any=bool(self._loaded.slots or self._loaded.entries),
+                is_season=self.bar.shows_season,
+            )
         self.views.show_list(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
 
     def _show_all(self) -> None:
@@ -288,7 +300,7 @@ class EventsPage(Page, ScanHandler):
     # The month
 
     def _move_month(self, by: int) -> None:
-        self.month.set_day(add_months(self.month.day, by))
+        self.month.set_day(add_months(self.month.day, 12 * by if self.bar.shows_season else by))
 
     def _go_to_today(self) -> None:
         self.month.set_day(self._today)
@@ -301,7 +313,7 @@ class EventsPage(Page, ScanHandler):
         ):
             self._close_panel()
         if self._loaded is None or day.year != self._loaded.year:
-            self.bar.set_month(day)
+            self.bar.set_period(day)
             self._load(day.year)
         else:
             self._show_entries()

@@ -1,4 +1,4 @@
-"""Show the toolbar of the events page: month, family filter and yearly count."""
+"""Show the toolbar of the events page: month or season, family filter and yearly count."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.events.rows import YearCounts
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
-from secretariat.ui.widgets.filter_chips import Chip, ChipBar
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Toolbar
 
@@ -35,7 +36,7 @@ class EventsBar(Toolbar):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._is_searching = False
+        self._is_searching = self._shows_list = False
         self.previous = icon_button(
             "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
         )
@@ -45,6 +46,8 @@ class EventsBar(Toolbar):
         self.month = label("", "sub")
         self.month.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.today = button(_("Today"), on=self.today_requested.emit, compact=True)
+        self.span = SegmentedControl([("month", _("Month")), ("season", _("Year"))], name=_("Period shown"))
+        self.span.hide()
         self.chips = ChipBar()
         self.chips.add_state(ALL_GROUPS, pgettext("events", "All"), checked=True)
         for key, text in event_text.list_group_filters():
@@ -57,7 +60,7 @@ class EventsBar(Toolbar):
         self.search.hide()
         self.year = label("", "small")
         self.new = button(_("New event"), "primary", icon="plus", on=self.create_requested.emit)
-        self.add_left(self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
+        self.add_left(self.previous, self.month, self.next, 4, self.today, self.span, 10, self.chips, self.family)
         self.add_left(self.search)
         self.repeat = icon_button(
             "copy", _("Duplicate…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D"
@@ -71,9 +74,28 @@ class EventsBar(Toolbar):
         self.chips.chosen.connect(self._on_group_chosen)
         self.search.searched.connect(self.searched)
 
-    def set_month(self, day: date) -> None:
-        """Show the month's name, reserving the width of the longest name so that nothing shifts."""
-        self.month.setText(locale_formatting.format_month_year(day))
+    def set_list_shown(self, is_shown: bool) -> None:
+        """Offer the choice between the month and the season, which only the list has."""
+        if is_shown != self._shows_list:
+            self._shows_list = is_shown
+            self._fit_to_width()
+
+    @property
+    def shows_season(self) -> bool:
+        return self._shows_list and self.span.current() == "season"
+
+    def set_period(self, day: date, season: MembershipPeriod | None = None) -> None:
+        """Name the month or the season, reserving the width of the longest month so that nothing shifts."""
+        if season is not None:
+            self.span.set_text("season", _("Year") if season.starts_on.month == 1 else _("Season"))
+        if not self.shows_season:
+            self.month.setText(locale_formatting.format_month_year(day))
+        elif season is not None:
+            self.month.setText(season.label)
+        names = (_("Previous year"), _("Next year")) if self.shows_season else (_("Previous month"), _("Next month"))
+        for arrow, name in zip((self.previous, self.next), names, strict=True):
+            arrow.setToolTip(arrow.toolTip().replace(arrow.accessibleName(), name))
+            arrow.setAccessibleName(name)
         metrics = QFontMetrics(theme.current().font("sub"))
         months = (locale_formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
         self.month.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
@@ -126,6 +148,8 @@ class EventsBar(Toolbar):
     def _fit_to_width(self) -> None:
         """Hide the controls that do not fit, least useful first; one chip then replaces the families."""
         months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
+        if self._shows_list:
+            months += (self.span,)
         essential = (self.repeat, self.new, *((self.search,) if self._is_searching else months))
         space = (
             self.width()
@@ -134,12 +158,15 @@ class EventsBar(Toolbar):
         )
         chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
         has_chips = space >= chips
-        has_year = space >= (chips if has_chips else self.family.sizeHint().width() + 8) + year
-        visibility = dict.fromkeys(months, not self._is_searching)
+        spare = space - (chips if has_chips else self.family.sizeHint().width() + 8)
+        text = self.repeat_with_text.sizeHint().width() - self.repeat.sizeHint().width()
+        has_text = spare >= text
+        has_year = spare >= text + year
+        visibility: dict[QWidget, bool] = {self.span: False} | dict.fromkeys(months, not self._is_searching)
+        if self._shows_list and space < self.family.sizeHint().width():
+            visibility[self.today] = False
         visibility |= {self.search: self._is_searching, self.chips: has_chips, self.family: not has_chips}
         visibility[self.year] = has_year
-        spare = space - (chips if has_chips else self.family.sizeHint().width() + 8) - year * has_year
-        has_text = spare >= self.repeat_with_text.sizeHint().width() - self.repeat.sizeHint().width()
         visibility |= {self.repeat: not has_text, self.repeat_with_text: has_text}
         # Hide before showing, so that the bar never requests more width than the window has.
         for widget, is_shown in sorted(visibility.items(), key=lambda item: item[1]):

@@ -100,7 +100,7 @@ class ReportHeaderBar(Panel):
     def show_detail(self, detail: ReportDetail) -> None:
         """Update the title, status, comparison years and buttons for the report."""
         report, assembly = detail.report, find_assembly_to_attach(detail)
-        title = _("Year’s report {year}", year=report.label)
+        title = _("Activity report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
         self.pill.set_state(*_get_status_pill(report))
         self._subtitle_parts = tuple(filter(None, _build_subtitle_parts(report)))
@@ -347,7 +347,7 @@ class ReportPage(Page):
         """Build the menu of other documents, report options, freezing and new versions."""
         menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
         year, is_draft = report.year, report.frozen_on is None
-        menu.addAction(_("One-page portrait, for the press and the region"), self.show_portrait)
+        menu.addAction(_("One-page portrait, for your partners"), self.show_portrait)
         menu.addAction(_("One page for each member"), lambda: self.show_member_pages(year))
         menu.addSeparator()
         for name, text in (

@@ -57,7 +57,7 @@ class VolunteeringPage(MandatesPage):
 
     def __init__(self, context: UiContext) -> None:
         self.hours = HoursPage(context)
-        super().__init__(context, "", _KINDS, *self.hours.tools)
+        super().__init__(context, _("Commissions and volunteering"), _KINDS, *self.hours.tools)
         self.new_committee_button.setText(_("New commission or club"))
         self._service = self._app.service(VolunteeringService)
         self._hours_data: _HoursData | None = None
@@ -117,7 +117,6 @@ class VolunteeringPage(MandatesPage):
             widget.setVisible(not is_hours)
         for tool in (*self.hours.tools, self.hours.figures):
             tool.setVisible(is_hours)
-        self.header.title.setText(_("Hours given") if is_hours else _("Clubs and commissions"))
         self.header.subtitle.setText(self.hours.total if is_hours else "")
 
     def _lay_out(self) -> None:

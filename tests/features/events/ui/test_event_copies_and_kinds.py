@@ -200,3 +200,38 @@ def test_clubs_and_phones_switched_off_show_nothing_and_an_event_keeps_its_club(
     hands.type("Congés")
     hands.press("Ctrl+Return")
     assert (app.events.detail(event_id).row.title, app.events.detail(event_id).row.body_id) == ("Congés", club)
+
+
+def test_the_list_shows_a_whole_year_to_duplicate(window: MainWindow, app: Application, hands: SimulatedUser) -> None:
+    days = (date(2026, 3, 10), date(2027, 2, 9), date(2027, 6, 8))
+    page = at_event(window, hands, add_events(app, *(build_event(day, "Paie") for day in days))[-1])
+    assert not page.bar.span.isVisible()
+    window.show_page("event_list")
+    assert page.bar.span.isVisible()
+    page.bar.span.choose("season")
+    page.list.setFocus()
+    hands.press("Ctrl+A", "Ctrl+D", "Ctrl+Return")
+    assert [row.starts_on for row in coming(app)] == [date(2028, 2, 8), date(2028, 6, 13)]
+    assert (page.bar.month.text(), page.model.shown_count()) == ("2028", 2)
+    hands.click(page.bar.previous)
+    assert (page.bar.month.text(), page.model.shown_count()) == ("2027", 2)
+    window.show_page("events")
+    assert page.bar.month.text() == "février 2027"
+
+
+def test_repeating_an_event_again_counts_only_the_new_dates(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    first, _second = add_events(app, *(build_event(date(2027, 10, day), "Chorale") for day in (7, 14)))
+    page = at_event(window, hands, first)
+    page.edit_record()
+    form = page.editor.form
+    form.focus("frequency")
+    hands.press("Down", "Tab")
+    hands.type("14/10/2027")
+    assert form.series.count.text() == "Aucun nouvel événement. 2 événements existent déjà."
+    hands.press("Ctrl+A")
+    hands.type("21/10/2027")
+    assert form.series.count.text() == "À créer\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
+    hands.press("Ctrl+Return")
+    assert [row.starts_on.day for row in coming(app)] == [7, 14, 21]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.rules.invoice_tax import Taxation
@@ -51,3 +52,11 @@ def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_ena
         [column.title() for column in view.list.model.columns],
     ):
         assert any("facture" in text.lower() for text in texts) is is_enabled
+
+
+def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
+    opened.go_to(InvoicesRoute())
+    settle(opened)
+    buttons = opened.current_page().findChildren(QPushButton)
+    next(button for button in buttons if button.isVisible() and button.text() == "Voir les cotisations").click()
+    assert opened.page_key == "dues"

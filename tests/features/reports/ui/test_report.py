@@ -55,7 +55,7 @@ def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(opened: MainWindow, 
     item = next(row for row in app.meetings.detail(held.id).agenda if row.subject is AgendaSubject.ACTIVITY)
     choose(opened.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le bilan")  # type: ignore[attr-defined]
     head = shown(opened).head
-    assert (head.title.text(), head.pill.text.split()[0]) == (f"Bilan {held.held_on.year - 1}", "Approuvé")
+    assert (head.title.text(), head.pill.text.split()[0]) == (f"Rapport d’activité {held.held_on.year - 1}", "Approuvé")
 
 
 def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import AllTasksRoute, NewTaskRoute
 from secretariat.features.tasks.ui.shared.task_list import TasksCard
@@ -19,6 +20,13 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> No
     first, *_others, last = card.groups()
     assert (first.title.text(), last.title.text()) == ("Faire travailler les adhérents ensemble", "Sans objectif")
     assert "Salon du numérique" in [line.task.text for line in first.list.lines()]
+    assert first.count.text == "4 tâches"
+    assert all(line.progress.isVisible() == bool(line.task.progress) for line in first.list.lines())
+    next(line for line in first.list.lines() if line.task.progress).edit()
+    settle(opened)
+    (dialog,) = opened.findChildren(FormDialog)
+    assert not dialog.form.fields["progress"].control.visibleRegion().isEmpty()
+    dialog.reject()
     card.grouping.set_value("term")
     card.scope.choose("done")
     settle(opened)
@@ -35,5 +43,7 @@ def test_the_objective_of_a_new_task_is_hidden_until_asked_for(opened: MainWindo
     settle(opened)
     (dialog,) = opened.findChildren(FormDialog)
     assert [key for key, field in dialog.form.fields.items() if field.isVisible()] == ["text", "due_on", "assignee"]
+    next(link for link in dialog.findChildren(QPushButton) if link.text() == "Objectif et terme…").click()
+    assert dialog.focusWidget() is dialog.form.fields["objective"].control
 
     dialog.reject()

@@ -187,7 +187,7 @@ class MandatesPage(MeetingSubview):
         editor.recorded.connect(partial(editor.execute_command, self.context, call=save))
 
     def _build_mandates_page(self) -> QWidget:
-        self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=140)
+        self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=190)
         self.on = with_accessible_name(
             DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("Who sat on"), width=136
         )

@@ -68,6 +68,7 @@ _NARROW = 700
 # Height of seven rules and a heading; the list scrolls independently of the selected rule.
 _MIN_LIST_HEIGHT = 264
 _ADVISED = ("notice_days", "documents_days", "days_to_pay", "admissions_watch", "proxies_watch")
+_ADVANCE_VOTE_RULES = ("quorum_counts_advance", "advance_for_elections_only", "advance_vote_prevails")
 _CHAPTERS = {group: rank for rank, group in enumerate(StatuteRuleGroup)}
 
 
@@ -163,10 +164,13 @@ class StatutesSection(SettingsSection):
             return
         kind: MeetingKind = self.kind.value()
         statutes = resolve_statutes(self._data.rows, kind, self._data.today)
+        hidden = () if "evoting" in self.context.features else _ADVANCE_VOTE_RULES
         rarer = (
             parameter
             for parameter in PARAMETERS
-            if kind in parameter.kinds and (kind, parameter.name) not in INTERVIEW_RULE_KEYS
+            if kind in parameter.kinds
+            and (kind, parameter.name) not in INTERVIEW_RULE_KEYS
+            and parameter.name not in hidden
         )
         lines = [self._build_line(parameter, statutes) for parameter in rarer if has_explanation(parameter)]
         self.model.replace(lines)

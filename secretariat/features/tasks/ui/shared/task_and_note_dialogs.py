@@ -35,7 +35,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_TASK_DIALOG_SIZE, _UNFOLDED_HEIGHT = QSize(600, 360), 570
+_TASK_DIALOG_SIZE, _UNFOLDED_SIZE = QSize(600, 360), QSize(600, 570)
 
 
 class ColleagueField(QComboBox):
@@ -102,10 +102,14 @@ def _add_plan_fields(form: FormWidget, objectives: Sequence[ObjectiveRow], task:
         for field in fields:
             field.show()
         dialog = form.window()
-        growth = max(0, _UNFOLDED_HEIGHT - dialog.height()) // 2
-        dialog.setGeometry(dialog.geometry().adjusted(0, -growth, 0, growth))
+        assert isinstance(dialog, FormDialog)
+        dialog.set_preferred_size(_UNFOLDED_SIZE)
 
-    link = wrap_layout(row(button(_("Objective and term…"), "link", compact=True, on=show_fields), None))
+    def start_typing() -> None:
+        show_fields()
+        form.focus("objective")
+
+    link = wrap_layout(row(button(_("Objective and term…"), "link", compact=True, on=start_typing), None))
     form.add_widget(link)
     for field in fields:
         field.hide()

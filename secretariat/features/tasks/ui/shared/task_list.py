@@ -83,7 +83,9 @@ class TaskLine(QWidget):
         self.box, self.when = QCheckBox(), label("", "small")
         self.text_button = CaptionedTextButton(_("Change the task"), wraps=not names_party)
         self.party = button("", "link", compact=True, on=self._open_party, tip=_("Open the record"))
-        self.setLayout(row(self.box, (self.text_button, 1), self.party, self.when, spacing=2))
+        self.progress = ElidedLabel("", role="small")
+        main_row = row(self.box, (self.text_button, 1), self.party, self.when, spacing=2)
+        self.setLayout(column(main_row, row(30, (self.progress, 1), spacing=0), spacing=0))
         self.box.setFixedWidth(24)
         self.box.setEnabled(not page.context.opened.store.is_read_only)
         self.text_button.clicked.connect(lambda _checked=False: call_unless_busy(self.text_button, self.edit))
@@ -102,6 +104,8 @@ class TaskLine(QWidget):
             _(task.state.label) if task.state in (TaskState.IN_PROGRESS, TaskState.DROPPED) else "",
         )
         self.text_button.set_texts(task.text, " · ".join(filter(None, captions)))
+        self.progress.setText(" ".join(task.progress.split()))
+        self.progress.setVisible(bool(task.progress))
         self.party.setText(task.party if len(task.party) <= _LONGEST_NAME else f"{task.party[:_LONGEST_NAME]}…")
         self.party.setVisible(self._names_party and bool(task.party))
         self.when.setText(format_task_due_date(task.due_on, today))
@@ -234,16 +238,21 @@ class TaskGroupView(QWidget):
         self._page = page
         self._objective: ObjectiveRow | None = None
         self.title, self.details = label("", "sub", wrap=True), label("", "small", wrap=True)
+        self.count = Pill("", "accent", small=True)
         self.edit = icon_button("edit", _("Edit the objective"), on=self._edit_objective)
         self.edit.setEnabled(not page.context.opened.store.is_read_only)
         self.list = TaskList(page, most=_SHOWN_IN_GROUP, names_party=True)
         self.setLayout(
-            column(row((self.title, 1), self.edit), self.details, self.list, spacing=2, margins=(0, 8, 0, 0))
+            column(
+                row((self.title, 1), self.count, self.edit), self.details, self.list, spacing=2, margins=(0, 8, 0, 0)
+            )
         )
 
     def show_group(self, group: _Group) -> None:
         self._objective = group.objective
         self.title.setText(group.title)
+        count = len(group.tasks)
+        self.count.set_state(ngettext("{count} task", "{count} tasks", count) if count else "", "accent")
         self.details.setText(group.objective.details if group.objective else "")
         self.details.setVisible(bool(self.details.text()))
         self.edit.setVisible(group.objective is not None)
