@@ -7,7 +7,7 @@ or a text column without an erasure policy in a table with owners.
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -114,10 +114,6 @@ class PersonalDataSpec:
     def column_specs(self) -> Mapping[str, PersonalColumnSpec]:
         """Return the declarations of the table's own columns, by column name."""
         return {fact.column.name: fact for fact in self.facts if fact.column.table is self.table}
-
-    def iter_columns_with_policy(self, policy: ErasurePolicy) -> Iterator[str]:
-        """Yield the names of the columns that have this erasure policy."""
-        return (name for name, fact in self.column_specs.items() if fact.policy is policy)
 
 
 def ownerless_tables(title: str, *kinds: type[Record], law: LegalRetention | None = None) -> list[PersonalDataSpec]:

@@ -74,10 +74,6 @@ class Job(QObject):
         """Keep references to callbacks, because Qt does not keep receivers that are not QObjects alive."""
         self._listeners = listeners
 
-    @property
-    def is_cancelling(self) -> bool:
-        return self._progress.is_cancelled
-
     def start(self, pool: QThreadPool) -> None:
         """Queue the job in a thread pool. Called by the runner."""
         self._slow_timer.start()

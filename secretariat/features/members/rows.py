@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
@@ -180,10 +179,6 @@ class MemberDetail(PartyFacts):
             if value not in (None, "")
         }
         return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
-
-    @property
-    def main_address(self) -> PostalAddress:
-        return copy_fields(PostalAddress, self)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -209,11 +209,6 @@ class SegmentedControl(QFrame):
             self._buttons[key].setChecked(True)
             self.chosen.emit(key)
 
-    def set_disabled_reason(self, key: str, reason: str = "") -> None:
-        """Disable an option and show ``reason`` as its tooltip. An empty reason enables it."""
-        self._buttons[key].setEnabled(not reason)
-        self._buttons[key].setToolTip(reason)
-
     def set_text(self, key: str, text: str) -> None:
         """Set an option's label. An empty label hides the option."""
         self._buttons[key].setText(text.replace("&", "&&"))

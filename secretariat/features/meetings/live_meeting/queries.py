@@ -31,7 +31,6 @@ from secretariat.features.meetings.live_meeting.rules import (
     MeetingOfficers,
     MovementKind,
     ParticipationMode,
-    PresenceSnapshot,
     find_officers_at,
 )
 from secretariat.features.meetings.models import Meeting
@@ -132,15 +131,6 @@ def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) ->
         first = earlier.first_meeting_id
     reader = association_queries.load_code_reader(session, min(today, meeting.held_on), references)
     return reader if meeting.kind in ASSEMBLIES else replace(reader, bearers=load_card_holders(session))
-
-
-def load_presence_snapshot(
-    session: Session, meeting: Meeting, at: datetime, *, today: date | None = None
-) -> PresenceSnapshot:
-    """Load the attendees, valid proxies and quorum of a meeting at a given time."""
-    return load_live_meeting_detail(
-        session, meeting, now=at, today=today or meeting.held_on, reads_codes=False
-    ).snapshot(at)
 
 
 def build_electors(roll: RollDetail) -> tuple[Elector, ...]:

@@ -7,7 +7,6 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.proxies.rules import (
@@ -35,12 +34,6 @@ class ParticipationMode(enum.StrEnum):
 ATTENDANCE_BY_MODE = {
     ParticipationMode.ROOM: AttendanceStatus.PRESENT,
     ParticipationMode.REMOTE: AttendanceStatus.REMOTE,
-}
-
-
-MODE_LABELS: Mapping[ParticipationMode, str] = {
-    ParticipationMode.ROOM: N_("in the room"),
-    ParticipationMode.REMOTE: N_("on video"),
 }
 
 
