@@ -847,7 +847,6 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 ELSEWHERE = {
     secretariat.features.dues.ui.campaign_actions: "steps, nothing typed",
-    secretariat.features.dues.ui.due_and_payment_side_forms: "a step, nothing typed",
     secretariat.features.dues.ui.payment_batch: (
         "a line that was just typed: refused when the payment is no longer the same"
     ),

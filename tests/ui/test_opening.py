@@ -25,6 +25,7 @@ from secretariat.db.errors import WrongPasswordError
 from secretariat.features.association.commands import CreateAssociation, SetTemplate
 from secretariat.features.association.ui.identity_settings import IdentitySection
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+from secretariat.features.member_directory.ui import import_wizard
 from secretariat.features.members.commands import SaveCollege
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -53,6 +54,13 @@ def members_file(home: Path) -> Path:
     return file
 
 
+def record_imports(monkeypatch: pytest.MonkeyPatch, files: list[Path | None]) -> None:
+    """Replace the import wizard with a function that appends its file to ``files``."""
+    monkeypatch.setattr(
+        import_wizard, "open_member_import", lambda _window, _context, file, _payers: files.append(file)
+    )
+
+
 def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_import(
     window: MainWindow, home: Path, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -62,7 +70,7 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
         "secretariat.ui.shell.new_association_wizard.ask_new_association",
         lambda *_args: (home / "amis.secretariat", create_association),
     )
-    monkeypatch.setattr(window, "import_members", imported.append)
+    record_imports(monkeypatch, imported)
     window.choose_file()
     settle(window)
     assert window.context.app is not None
@@ -74,7 +82,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
     opened: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path | None] = []
-    monkeypatch.setattr(opened, "import_members", imported.append)
+    record_imports(monkeypatch, imported)
     opened.opening.open_or_import(members_file)
     settle(opened)
     assert imported == [members_file]

@@ -31,6 +31,7 @@ from secretariat.application import Application
 from secretariat.core.progress import Progress
 from secretariat.db import unit_of_work
 from secretariat.db.store import Store
+from secretariat.features.bank.service import BankService
 
 target, source, step = sys.argv[1], sys.argv[2], int(sys.argv[3])
 left = step

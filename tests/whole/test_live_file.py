@@ -17,6 +17,7 @@ import secretariat.core.i18n
 import secretariat.core.lock_preserving_file_reads
 import secretariat.core.logging_setup
 import secretariat.core.postcode_lookup
+import secretariat.core.resources
 import secretariat.core.sandbox
 import secretariat.core.search_query
 import secretariat.core.tempfiles
@@ -32,11 +33,11 @@ import secretariat.features.accounting.service
 import secretariat.features.association.default_letter_texts
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
-import secretariat.features.dues.service.letters
 import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service
 import secretariat.features.grants.ui.dossier_dialog
+import secretariat.features.invoices.service
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
@@ -59,7 +60,6 @@ import secretariat.selftest
 import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.form_drafts
-import secretariat.ui.icons
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.shell.help_and_about_dialogs
 import secretariat.ui.shell.unsafe_database_location_banner
@@ -102,7 +102,7 @@ OPENERS = {
     secretariat.pdf.merge_and_sanitize: "letters that were just printed",
     secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
     secretariat.pdf.atomic_file_output: "a new file, made by replacing",
-    secretariat.features.dues.service.letters: "a paper that was sent, written anew",
+    secretariat.features.invoices.service: "a paper that was sent, written anew",
     secretariat.formats.icalendar_writer: "a new file, made by replacing",
     secretariat.formats.eml_writer: "a new file, made by replacing",
     secretariat.formats.workbook_writer: "a new file, made by replacing",
@@ -125,7 +125,7 @@ OPENERS = {
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",
-    secretariat.ui.icons: "the icons of the program",
+    secretariat.core.resources: "the icons of the program",
     secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",
     secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",

@@ -14,7 +14,7 @@ WITH_ONE = {
     "whole/kill_live_meeting.py": "lets a program live for a while before it is killed",
     "whole/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
     "core/test_sandbox.py": "tells a reader that was stopped from one whose two minutes were over",
-    "services/test_damaged_files.py": "calls a minute on one small file a hang",
+    "application/test_damaged_files.py": "calls a minute on one small file a hang",
 }
 
 

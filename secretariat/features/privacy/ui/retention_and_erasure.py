@@ -300,6 +300,9 @@ class RetentionPeriodsSection(FormSection):
     def load(self) -> None:
         self.run_query(lambda app: app.privacy.retention_years(), self._show_years)
 
+    def activate(self) -> None:
+        self.take_focus()
+
     def _show_years(self, years: Mapping[RetentionCategory, int]) -> None:
         self._years = years
         self.fill({str(category): years[category] for category in self._categories})
