@@ -247,6 +247,8 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
             seen = []
             for main_window in (window, fresh):
                 screen = show(main_window, name)
+                if name == "payments":  # the first window has stayed on what was then the newest payment
+                    screen.payments.list.table.selectRow(0)
                 _rest(main_window, qtbot)
                 seen.append(shown(screen))
                 close_dialogs(main_window)
