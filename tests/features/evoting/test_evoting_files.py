@@ -321,7 +321,9 @@ def test_the_questions_that_leave_are_known_when_they_come_back(held: EvotingSam
     _election, (lucie, hugo) = held.add_election("Lucie Vannier", "Hugo Pelletan", kind=ElectionKind.APPROVAL)
     blocks = [
         block.splitlines()
-        for block in format_poll_questions(voting.load_import_context(held.meeting).polls).split("\n\n")
+        for block in format_poll_questions(
+            held.app.service(EvotingService).load_import_context(held.meeting).polls
+        ).split("\n\n")
     ]
     columns = [["Numéro", "1", "2"], *(block[:3] for block in blocks)]
     reading = held.examine(build_vote_file(*("\t".join(line) for line in zip(*columns, strict=True))))

@@ -15,6 +15,8 @@ from secretariat.db.model_base import Base
 from secretariat.db.store import Store
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.service import MeetingInUseError
+from secretariat.features.newsletter.service import NewsletterService
+from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.tables import assert_undoable
 
 _SERVICES = (
@@ -26,7 +28,6 @@ _SERVICES = (
     "voting",
     "live_meeting",
     "decisions",
-    "newsletter",
 )
 _TRIED = 12  # of each table, the first ones and the last ones
 
@@ -37,7 +38,10 @@ def _opened(demonstration: Path, folder: Path) -> Application:
 
 def test_every_removal_of_the_demonstration_is_done_or_refused(demonstration: Path, tmp_path: Path) -> None:
     app, walked, vague = _opened(demonstration, tmp_path), 0, set[str]()
-    for service in (getattr(app, name) for name in _SERVICES):
+    for service in (
+        *(getattr(app, name) for name in _SERVICES),
+        *map(app.service, (NewsletterService, VolunteeringService)),
+    ):
         for name in (attribute for attribute in dir(service._service) if attribute.startswith(("remove_", "delete_"))):
             kind = name.partition("_")[2].replace("committee", "body")  # the name of its table
             tables = [table for called, table in Base.metadata.tables.items() if f"_{called}".endswith(f"_{kind}")]
