@@ -240,7 +240,7 @@ class GrantYearTotal:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantsOverview:
-    """Hold the data of the « Financements » page.
+    """Hold the data of the « Subventions » page.
 
     ``totals`` covers last year and this year. ``unlinked_lines`` are the grant bank lines not yet linked to a grant.
     """

@@ -1,1 +1,1 @@
-"""Provide the « Financements » screens, which track grants from application to final payment."""
+"""Provide the « Subventions » screens, which track grants from application to final payment."""
