@@ -70,7 +70,7 @@ def _format_channel(row: RegistrationRow) -> str:
 def build_caterer_list(detail: EventDetail) -> ExportableList:
     """Build the caterer's list: head count, totals per request, and the people with requests.
 
-    Addresses, prices and other answers are left out.
+    If nobody has a request, everyone expected is listed. Addresses, prices and other answers are left out.
     """
     coming = [row for row in detail.registrations if row.state in OCCUPYING_STATES]
     requests = count_catering_requests(detail.ticket_types, [dict(row.options) for row in coming])

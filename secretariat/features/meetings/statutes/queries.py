@@ -124,7 +124,10 @@ def load_statutes_passages(session: Session) -> StatutesText | None:
 def preview_answer_effects(
     session: Session, today: date, since: date, answer: AnswerQuestion | None
 ) -> StatuteEffectsPreview:
-    """Compute the effects of the statutes on the next assembly from ``since``, before and after an answer."""
+    """Compute the effects of the statutes on the next assembly from ``since``, before and after an answer.
+
+    A past ``since`` counts as today. If no assembly is planned, one is assumed 45 days later.
+    """
     recorded = association_queries.load_statute_rows(session)
     coming = (
         draft
