@@ -391,8 +391,11 @@ def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWi
 
 # By tab: what builds each form, and how to open it.
 def rename_an_objective(window: MainWindow) -> None:
-    dialog = open_objective_dialog(get_members_page(window), window.context.opened.notes.objectives()[0])
-    dialog.form.fields["title"].control.setText("Déménager")  # saving an unchanged form records nothing
+    """Change the title unless a draft already did: saving an unchanged form records nothing."""
+    objective = window.context.opened.notes.objectives()[0]
+    title = open_objective_dialog(get_members_page(window), objective).form.fields["title"].control
+    if title.text() == objective.title:
+        title.setText("Déménager")
 
 
 OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
