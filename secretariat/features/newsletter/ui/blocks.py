@@ -56,6 +56,7 @@ _DEBOUNCE_MS = 300
 _INDENT, _RIGHT_MARGIN, _SCROLLBAR_WIDTH = 62, 16, 12
 _PAUSE_MS = 400
 _LINK = re.compile(r"(https?://|www\.)[^\s/]+\.\S+")
+_END_OF_SENTENCE = re.compile(r"[.!?…]\s+")
 _DAY_WIDTH, _LINE_HEIGHT = 76, 20
 
 
@@ -299,11 +300,15 @@ class NewsletterTextField(QFrame):
         """Return whether there are edits for which ``typed`` has not been emitted yet."""
         return self._typing_timer.isActive()
 
-    def focus_at_end(self) -> None:
-        """Focus the end of the text."""
+    def focus_at_end(self, *, on_last_sentence: bool) -> None:
+        """Focus the end of the text, optionally selecting the last sentence to be typed over."""
         last = self.editor.editors()[-1]
         cursor = last.textCursor()
         cursor.movePosition(QTextCursor.MoveOperation.End)
+        if on_last_sentence:
+            ends = [match.end() for match in _END_OF_SENTENCE.finditer(last.toPlainText().rstrip())]
+            cursor.setPosition(ends[-1] if ends else 0)
+            cursor.movePosition(QTextCursor.MoveOperation.End, QTextCursor.MoveMode.KeepAnchor)
         last.setTextCursor(cursor)
         last.setFocus()
 

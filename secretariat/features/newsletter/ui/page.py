@@ -144,7 +144,7 @@ class NewsletterPage(BaseComposerPage):
     # Page interface, called by the main window
 
     def activate(self) -> None:
-        """Put the cursor at the end of the greeting."""
+        """Focus the greeting, selecting its last sentence if the text is still last week's."""
         self.live.call_when_loaded(self._begin_typing)
 
     def _begin_typing(self) -> None:
@@ -152,8 +152,8 @@ class NewsletterPage(BaseComposerPage):
         if block is None or not block.is_on or self.is_read_only:
             (self.sent_footer.next_button if self.sent_footer.isVisible() else self.message.mail.text).setFocus()
             return
-        field = self.parts.texts[block.id]
-        QTimer.singleShot(0, field, field.focus_at_end)  # after layout
+        field, is_new = self.parts.texts[block.id], block.is_last_weeks and block.id not in self.typed.texts
+        QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_new))  # after layout
 
     def focus_areas(self) -> list[QWidget]:
         return [self.parts.view, self.message, self.foot]
@@ -494,7 +494,7 @@ class NewsletterBlockEditor(QObject):
         if field.is_new or (field.text() != text and not is_typed):
             field.set_template(letters.template, text, values)
             if has_cursor:
-                field.focus_at_end()
+                field.focus_at_end(on_last_sentence=False)
 
     def _format_block_header(self, issue: IssueDetail, block: BlockRow) -> tuple[str, str]:
         """Return the caption and the link label of a block's header; either may be empty."""
@@ -635,7 +635,7 @@ class NewsletterBlockEditor(QObject):
         def focus_field() -> None:
             field = self.texts.get(block_id)
             if field is not None:
-                field.focus_at_end()
+                field.focus_at_end(on_last_sentence=False)
 
         self._page.live.call_when_loaded(focus_field)
 

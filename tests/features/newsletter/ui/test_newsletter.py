@@ -83,14 +83,13 @@ def read(page: NewsletterPage) -> str:
     return page.message.mail.text.toPlainText()
 
 
-def test_who_opens_the_letter_types_after_the_greeting_and_sees_it_in_the_letter(
+def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_letter(
     page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
     before = len(app.history())
-    last_line = page.issue.blocks[0].text.splitlines()[-1]
     hands.type("Bel été à tous")
     hands.wait(600)
-    assert f"Bonjour Claire,\n{last_line}Bel été à tous\n" in read(page)
+    assert "Bonjour Claire,\nBel été à tous\n" in read(page)
     assert len(app.history()) == before  # it is a draft until the cursor leaves it
     hands.click(page.parts.tenders.link)
     assert "Bel été à tous" in app.service(NewsletterService).issue().blocks[0].text
