@@ -166,10 +166,6 @@ def test_help_markers_name_features_and_are_never_shown(language: str) -> None:
             assert "<!--" not in read_help_page(page, features, language)
 
 
-def test_no_button_has_the_focus_when_a_file_opens(opened: MainWindow) -> None:
-    assert opened.focusWidget() is opened.current_page()
-
-
 def test_a_narrow_header_names_the_current_tab_only(opened: MainWindow) -> None:
     opened.resize(1000, 600)
     settle(opened)

@@ -188,7 +188,6 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.settings.save()
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
-        self.current_page().setFocus()  # or the focus left by the previous page would frame the first button
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
         for get_worker in BACKGROUND_WORKERS.enabled(self.context.features):
             self.context.runner.call_when_database_idle(get_worker(self.context).start)
