@@ -307,7 +307,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
         ),
         PaletteCommand(
             title=N_("Kinds of event"),
-            keywords=N_("sorts closings holidays season"),
+            keywords=N_("sorts categories"),
             icon="settings",
             route=EventSettingsRoute(),
         ),

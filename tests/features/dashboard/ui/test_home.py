@@ -331,6 +331,19 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
     assert arrived.right.currentWidget() is arrived.minutes
 
 
+@pytest.mark.parametrize("target", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
+def test_only_a_file_gets_a_reminder_to_keep_a_copy_elsewhere(window: MainWindow, target: str) -> None:
+    app = bootstrap.open_association(target, window.settings)
+    app.association.create_association(CreateAssociation(name="Chorale"))
+    window.settings.ui["first_used"] = {app.store.target: "2020-01-01"}
+    app.close_without_backup()
+    window.open_target(target)
+    settle(window)
+    keys = {item.key for item in _home(window).today.visible_items()}
+    assert "import" in keys
+    assert ("copy" in keys) == ("://" not in target)
+
+
 def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
     line = TodoItem(
         key="copy",
