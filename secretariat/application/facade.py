@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
 from secretariat.core.clock import Clock
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
 from secretariat.db.change_feed import ChangeFeed
@@ -18,7 +19,7 @@ from secretariat.db.change_journal import HistoryRow, load_journal_history
 from secretariat.db.idempotency import make_idempotent
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
-from secretariat.features.association.queries import load_enabled_features
+from secretariat.features.association.queries import load_enabled_features, load_member_kind
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
@@ -99,6 +100,12 @@ class Application:
         """Return the names of the features in use, optional or not; each access reads the database."""
         with self.store.read() as unit:
             return load_enabled_features(unit.session)
+
+    @property
+    def member_kind(self) -> MemberKind:
+        """Return who the members are; each access reads the database."""
+        with self.store.read() as unit:
+            return load_member_kind(unit.session)
 
     @cached_property
     def association(self) -> AssociationService:

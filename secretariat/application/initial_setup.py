@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import _
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.rules.rates import Rate
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
@@ -28,6 +29,7 @@ class InitialSetup:
     association: CreateAssociation
     due_amount: Decimal | None
     colleges: tuple[str, ...]
+    rates: tuple[Rate, ...] = ()
 
     @classmethod
     def from_values(cls, values: Mapping[str, Any]) -> InitialSetup:
@@ -57,6 +59,14 @@ class InitialSetup:
         from secretariat.features.members.commands import SaveCategory, SaveCollege
 
         app.association.create_association(self.association)
+        if self.rates:
+            period, lines = app.association.period(), []
+            for position, rate in enumerate(self.rates, start=1):
+                category = SaveCategory(name=rate.name, position=position, is_per_household=rate.is_per_household)
+                lines.append(ScaleLineRow(category_id=app.members.save_category(category), amount=rate.amount))
+            name = _("Rates {year}", year=period.label)
+            app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=tuple(lines)))
+            return
         member = app.members.save_category(SaveCategory(name=_("Member"), position=1))
         honorary = app.members.save_category(
             SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)

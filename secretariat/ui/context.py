@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from PySide6.QtCore import QObject, Qt, Signal
 
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
 from secretariat.core.routes import Route
 from secretariat.ui.background_jobs import JobRunner
@@ -99,6 +100,7 @@ class UiContext:
     settings: Any = None
     zone: tzinfo | None = None  # the association's time zone, used for all displayed times
     features: frozenset[str] = field(default_factory=lambda: frozenset(get_features()))  # names of those in use
+    member_kind: MemberKind = MemberKind.BOTH  # pages are rebuilt when this or the features change
     drafts: FormDrafts = field(default_factory=FormDrafts)
     notices: NoticeBoard = field(default_factory=NoticeBoard)
     ask_open: Callable[..., Path | None] = _ask_open

@@ -20,6 +20,7 @@ from secretariat.core.identifier_validation import (
     check_rna,
     check_siret,
 )
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.association.rules import (
@@ -40,6 +41,7 @@ class CreateAssociation:
     territory: Territory = Territory.METROPOLE
     currency: str = "EUR"
     time_zone: str = "Europe/Paris"
+    member_kind: MemberKind = MemberKind.BOTH
     year_kind: MembershipYearKind = MembershipYearKind.CIVIL
     year_start_month: int = 1
     short_name: str = ""
@@ -170,6 +172,7 @@ def _check_identity(check: FieldValidator, territory: Territory) -> None:
     check.require("currency")
     check.parse("time_zone", _parse_time_zone)
     check.require("time_zone")
+    check.parse_choice("member_kind", MemberKind)
     check.parse_choice("year_kind", MembershipYearKind)
     check.check_range("year_start_month", 1, 12)
     check.parse("postcode", lambda text: check_postcode(text, territory.value))

@@ -8,6 +8,7 @@ from sqlalchemy import Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
+from secretariat.core.member_kind import MemberKind
 from secretariat.db.column_types import EnumType, Identifier, Json, JsonOrNone
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
@@ -62,6 +63,9 @@ class Association(Record):
     season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
     enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list)  # names of optional features
+    member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
+    # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
+    automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
 
 
 class AssociationSignatory(Record):

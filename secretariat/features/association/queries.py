@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.attachments import attachment, load_attachment_content
@@ -66,6 +67,11 @@ def load_enabled_features(session: Session) -> frozenset[str]:
     """Load the names of the features in use: those that are always on, and the optional ones switched on."""
     switched_on = session.scalar(select(Association.enabled_features)) or ()
     return frozenset(name for name, feature in get_features().items() if not feature.is_optional or name in switched_on)
+
+
+def load_member_kind(session: Session) -> MemberKind:
+    """Load who the members are; both persons and organisations if there is no association yet."""
+    return session.scalar(select(Association.member_kind)) or MemberKind.BOTH
 
 
 def load_territory(session: Session) -> Territory:

@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
 
@@ -42,6 +43,7 @@ class AssociationDetail:
     iban: str
     bic: str
     account_holder: str
+    member_kind: MemberKind
     year_kind: MembershipYearKind
     year_start_month: int
     card_key: str

@@ -14,6 +14,7 @@ from sqlalchemy import select
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features, list_optional_features
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.db.attachments import store_attachment
@@ -76,21 +77,21 @@ class AssociationService(BaseService):
             return unit.session.get(Association, 1) is not None
 
     def create_association(self, command: CreateAssociation) -> None:
-        """Create the association of a new file, with its card signing key and all features on. Cannot be undone.
+        """Create the association of a new file, with its card signing key. Cannot be undone.
 
-        Raises ``AssociationExistsError`` if there is one already.
+        Optional features start off for persons, and on otherwise. Raises ``AssociationExistsError`` if the file has
+        an association already.
         """
         with self._store.write(N_("{name} created"), name=command.name) as unit:
             unit.is_undoable = False
             if unit.session.get(Association, 1) is not None:
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
             key, departements = secrets.token_hex(32), list(command.departements)
-            features = [feature.name for feature in list_optional_features()]
-            unit.add(
-                copy_fields(
-                    Association, command, id=1, card_key=key, departements=departements, enabled_features=features
-                )
+            features = [feature.name for feature in list_optional_features() if command.member_kind.has_organisations]
+            association = copy_fields(
+                Association, command, id=1, card_key=key, departements=departements, enabled_features=features
             )
+            self._update_automatic_dues_start(unit, unit.add(association))
 
     def set_feature_enabled(self, name: str, is_enabled: bool) -> None:
         """Switch an optional feature on or off. Its data is kept either way."""
@@ -121,6 +122,15 @@ class AssociationService(BaseService):
                 if field.name == "version" or value is UNCHANGED:
                     continue
                 setattr(row, field.name, list(value) if isinstance(value, tuple) else value)
+            self._update_automatic_dues_start(unit, row)
+
+    def _update_automatic_dues_start(self, unit: WriteUnit, association: Association) -> None:
+        """Make dues automatic from the year in which the members become persons, so that no past debt appears."""
+        if association.member_kind is not MemberKind.PERSONS:
+            association.automatic_dues_from = None
+        elif association.automatic_dues_from is None:
+            period = compute_membership_period(association.year_kind, association.year_start_month, self._today(unit))
+            association.automatic_dues_from = period.starts_on
 
     def set_logo(self, image: bytes | None) -> None:
         """Store the logo image, or remove it if ``image`` is None."""

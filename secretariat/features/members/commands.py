@@ -302,6 +302,7 @@ class SaveCategory:
     is_voting: bool = True
     is_honorary: bool = False
     votes: int = 1
+    is_per_household: bool = False
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

@@ -42,6 +42,7 @@ class Category(Record):
     is_voting: Mapped[bool] = mapped_column(default=True)
     is_honorary: Mapped[bool] = mapped_column(default=False)
     votes: Mapped[int] = mapped_column(default=1)
+    is_per_household: Mapped[bool] = mapped_column(default=False)  # its dues are owed once by a household
 
 
 class College(Record):
@@ -119,6 +120,32 @@ class Party(Record):
     notes: Mapped[str] = mapped_column(Text, default="")
     extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
     is_archived: Mapped[bool] = mapped_column(default=False)
+
+
+class Household(Record):
+    """Store a household: two or more persons who get one letter and may share one rate."""
+
+    __tablename__ = "household"
+
+
+class HouseholdMember(Record):
+    """Place a person, member or not, in a household."""
+
+    __tablename__ = "household_member"
+    __extra__ = (UniqueConstraint("party_id"),)
+
+    household_id: Mapped[int] = mapped_column(ForeignKey("household.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+
+
+class Guardianship(Record):
+    """Link a minor to the legal guardian, who need not be a member. It has no effect once the minor is an adult."""
+
+    __tablename__ = "guardianship"
+    __extra__ = (UniqueConstraint("minor_id"),)
+
+    minor_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+    guardian_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
 
 
 class PartyAddress(Record):

@@ -26,6 +26,7 @@ class CategoryRow:
     is_voting: bool
     is_honorary: bool
     votes: int
+    is_per_household: bool
     used_count: int
 
 

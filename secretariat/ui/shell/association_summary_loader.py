@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _
+from secretariat.core.member_kind import MemberKind
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -22,6 +23,7 @@ class OpenedAssociation:
     year: str
     zone: ZoneInfo
     features: frozenset[str]
+    member_kind: MemberKind
     is_demonstration: bool
     location_warning: str = ""
 
@@ -36,6 +38,7 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         year=_("Year {year}", year=period.label),
         zone=ZoneInfo(detail.time_zone),
         features=app.enabled_features,
+        member_kind=detail.member_kind,
         is_demonstration=detail.is_demonstration,
         location_warning=format_file_location_warning(app.store.file),
     )

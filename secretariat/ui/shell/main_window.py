@@ -179,6 +179,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.header.show()
         self._rule.show()
         self._day = None
+        self.context.member_kind = opened.member_kind
         self._use_features(opened.features)
         self._fill_menus()
         self.show_summary(opened)
@@ -196,7 +197,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         """Follow the open association's name, year, time zone and features."""
         self.context.zone = opened.zone
         self.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
-        if opened.features != self.context.features:
+        if (opened.features, opened.member_kind) != (self.context.features, self.context.member_kind):
+            self.context.member_kind = opened.member_kind
             self._use_features(opened.features)
             self._fill_menus()
 

@@ -7,6 +7,7 @@ from datetime import date, time
 from fractions import Fraction
 from typing import Any
 
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Statutes, Territory
@@ -60,6 +61,7 @@ _ASSOCIATION = AssociationDetail(
     iban="",
     bic="",
     account_holder="",
+    member_kind=MemberKind.BOTH,
     year_kind=MembershipYearKind.CIVIL,
     year_start_month=1,
     card_key="",

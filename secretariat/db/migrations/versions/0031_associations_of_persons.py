@@ -1,0 +1,60 @@
+"""Record who the members are, and add households, guardians and rates per household.
+
+An existing file becomes one of organisations, or of both if a person is a member, so that it gains no debt.
+"""
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0031"
+down_revision = "0030"
+branch_labels = None
+depends_on = None
+
+_ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+
+
+def upgrade() -> None:
+    _add_member_kind()
+    _add_households_and_guardians()
+
+
+def _add_member_kind() -> None:
+    op.add_column("association", sa.Column("member_kind", sa.String(32), nullable=False, server_default="both"))
+    op.add_column("association", sa.Column("automatic_dues_from", sa.Date(), nullable=True))
+    op.execute(
+        "UPDATE association SET member_kind = 'organisations' WHERE NOT EXISTS"
+        " (SELECT 1 FROM membership JOIN party ON party.id = membership.party_id WHERE party.kind = 'person')"
+    )
+
+
+def _add_households_and_guardians() -> None:
+    op.add_column("category", sa.Column("is_per_household", sa.Boolean(), nullable=False, server_default=sa.false()))
+    _create_table("household")
+    _create_table(
+        "household_member",
+        sa.Column(
+            "household_id", _ID, sa.ForeignKey("household.id", name="fk_household_member_household_id"), nullable=False
+        ),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id", name="fk_household_member_party_id"), nullable=False),
+        sa.UniqueConstraint("party_id", name="uq_household_member_party_id"),
+    )
+    op.create_index("ix_household_member_household_id", "household_member", ["household_id"])
+    _create_table(
+        "guardianship",
+        sa.Column("minor_id", _ID, sa.ForeignKey("party.id", name="fk_guardianship_minor_id"), nullable=False),
+        sa.Column("guardian_id", _ID, sa.ForeignKey("party.id", name="fk_guardianship_guardian_id"), nullable=False),
+        sa.UniqueConstraint("minor_id", name="uq_guardianship_minor_id"),
+    )
+    op.create_index("ix_guardianship_guardian_id", "guardianship", ["guardian_id"])
+
+
+def _create_table(name: str, *items: sa.schema.SchemaItem) -> None:
+    op.create_table(
+        name,
+        sa.Column("id", _ID, nullable=False),
+        sa.Column("version", sa.Integer(), nullable=False),
+        *items,
+        sa.PrimaryKeyConstraint("id", name=f"pk_{name}"),
+        sqlite_autoincrement=True,
+    )

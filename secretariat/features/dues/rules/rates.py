@@ -1,0 +1,16 @@
+"""Define a rate: a member category with one yearly amount."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rate:
+    """Hold a rate, owed by each person or once by a household. ``category_id`` is None until it is saved."""
+
+    name: str
+    amount: Decimal
+    is_per_household: bool = False
+    category_id: int | None = None

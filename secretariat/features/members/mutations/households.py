@@ -1,0 +1,77 @@
+"""Group persons into households and record guardians, within a unit of work."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Party
+from secretariat.features.members.rules import PartyKind
+
+
+def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:
+    """Put persons in one household, together with those who already live with them, and return its id.
+
+    Raises ``UserError`` for fewer than two persons, or for an organisation.
+    """
+    if len(set(party_ids)) < 2:
+        raise UserError(N_("Select at least two people to make a household."))
+    for party_id in party_ids:
+        _check_is_person(unit, party_id)
+    their_households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids))
+    links = unit.session.scalars(
+        select(HouseholdMember).where(HouseholdMember.household_id.in_(their_households))
+    ).all()
+    household_ids = sorted({link.household_id for link in links})
+    household_id = household_ids[0] if household_ids else unit.add(Household()).id
+    for link in links:
+        link.household_id = household_id
+    for party_id in sorted(set(party_ids) - {link.party_id for link in links}):
+        unit.add(HouseholdMember(household_id=household_id, party_id=party_id))
+    unit.session.flush()
+    for emptied_id in household_ids[1:]:
+        unit.delete(unit.get(Household, emptied_id))
+    return household_id
+
+
+def remove_from_household(unit: WriteUnit, party_id: int) -> None:
+    """Take a person out of their household, if any. A household left with one person is deleted."""
+    link = unit.session.scalar(select(HouseholdMember).where(HouseholdMember.party_id == party_id))
+    if link is None:
+        return
+    household_id = link.household_id
+    unit.delete(link)
+    others = unit.session.scalars(select(HouseholdMember).where(HouseholdMember.household_id == household_id)).all()
+    if len(others) == 1:
+        unit.delete(others[0])
+        unit.delete(unit.get(Household, household_id))
+
+
+def set_guardian(unit: WriteUnit, minor_id: int, guardian_id: int | None) -> None:
+    """Record a minor's guardian, or remove the guardian if ``guardian_id`` is None.
+
+    Raises ``UserError`` if the guardian is the minor or an organisation.
+    """
+    link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
+    if guardian_id is None:
+        if link is not None:
+            unit.delete(link)
+        return
+    if guardian_id == minor_id:
+        raise UserError(N_("Choose another person as the legal guardian."))
+    _check_is_person(unit, minor_id)
+    _check_is_person(unit, guardian_id)
+    if link is None:
+        unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
+    else:
+        link.guardian_id = guardian_id
+
+
+def _check_is_person(unit: WriteUnit, party_id: int) -> None:
+    party = unit.get(Party, party_id)
+    if party.kind is not PartyKind.PERSON:
+        raise UserError(N_("“{name}” is an organisation. Choose a person."), name=party.name)

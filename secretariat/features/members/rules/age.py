@@ -1,0 +1,12 @@
+"""Tell whether a person has reached an age."""
+
+from datetime import date
+
+from secretariat.core.date_parsing_and_holidays import add_months
+
+AGE_OF_MAJORITY = 18  # Code civil, article 414
+
+
+def is_younger_than(years: int, born_on: date | None, on: date) -> bool:
+    """Return whether a person is under an age on a date. Without a date of birth, they count as old enough."""
+    return born_on is not None and on < add_months(born_on, 12 * years)

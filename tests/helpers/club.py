@@ -1,0 +1,30 @@
+"""Create an empty association of persons, with a September season and a choir's rates."""
+
+from decimal import Decimal
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.dues.rules.rates import Rate
+
+CHOIR_RATES = (
+    Rate(name="Normal", amount=Decimal(40)),
+    Rate(name="Réduit", amount=Decimal(25)),
+    Rate(name="Étudiant", amount=Decimal(25)),
+    Rate(name="Couple", amount=Decimal(65), is_per_household=True),
+    Rate(name="Gratuit", amount=Decimal(0)),
+)
+
+
+def create_club(app: Application, rates: tuple[Rate, ...] = CHOIR_RATES) -> dict[str, int]:
+    """Create the association in an empty file, and return the category id of each rate by name."""
+    association = CreateAssociation(
+        name="Chorale La Clé des Champs",
+        member_kind=MemberKind.PERSONS,
+        year_kind=MembershipYearKind.FIXED,
+        year_start_month=9,
+    )
+    InitialSetup(association=association, due_amount=None, colleges=(), rates=rates).perform(app)
+    return {category.name: category.id for category in app.members.categories()}
