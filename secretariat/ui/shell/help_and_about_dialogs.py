@@ -166,6 +166,16 @@ def read_help_page(page: str, features: Collection[str], language_code: str = ""
     return ""
 
 
+def list_passage_names(context: UiContext) -> set[str]:
+    """Return the names of the help passages to show: the enabled features, and those that suit the members.
+
+    ``organisations`` and ``persons`` apply when some members may be of that kind, ``club`` when all are persons.
+    """
+    kind = context.member_kind
+    names = {"organisations" if kind.has_organisations else "club", *context.features}
+    return names | {"persons"} if kind.has_persons else names
+
+
 def _filter_passages(text: str, features: Collection[str]) -> str:
     return _FEATURE_PASSAGE.sub(
         lambda match: _filter_passages(match[2], features) if match[1] in features else "", text
@@ -174,7 +184,7 @@ def _filter_passages(text: str, features: Collection[str]) -> str:
 
 def open_help(window: QWidget, context: UiContext, page: PageSpec | None) -> HelpDialog:
     """Open the help at the passage about a page, or at the first steps."""
-    dialog = HelpDialog(window, context.features, (page.tab or "") if page else "welcome")
+    dialog = HelpDialog(window, list_passage_names(context), (page.tab or "") if page else "welcome")
     dialog.open()
     if page is not None:
         dialog.select_page(page.help or page.key)

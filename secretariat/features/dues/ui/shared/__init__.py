@@ -1,1 +1,1 @@
-"""Provide the payer picker that the screens of other features may use."""
+"""Provide the pickers and editors that the screens of other features may use."""

@@ -1,0 +1,26 @@
+"""Check a list of rates before it is saved."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.rules.rates import Rate
+
+
+def find_rate_errors(rates: Sequence[Rate]) -> dict[int, UserError]:
+    """Return the error of each invalid rate, by position. Names are compared without case or accents."""
+    errors: dict[int, UserError] = {}
+    names: set[str] = set()
+    for position, rate in enumerate(rates):
+        name = normalize(rate.name) or rate.name.strip()
+        if not name:
+            errors[position] = UserError(N_("Give this rate a name."))
+        elif name in names:
+            errors[position] = UserError(N_("Two rates are called “{name}”. Rename one of them."), name=rate.name)
+        elif rate.amount < 0:
+            errors[position] = UserError(N_("The amount of the rate “{name}” cannot be negative."), name=rate.name)
+        names.add(name)
+    return errors

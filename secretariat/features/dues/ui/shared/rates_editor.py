@@ -1,0 +1,205 @@
+"""Edit a list of rates: a name and an amount, per person or per household."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from itertools import pairwise
+
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.money import EUR, Currency
+from secretariat.features.dues.rules.rate_validation import find_rate_errors
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    icon_button,
+    make_placeholder_edit,
+    row,
+    set_shown,
+    show_added_widgets,
+    with_accessible_name,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldMessage
+
+
+class RateLine(QWidget):
+    """Edit one rate, with its error message below."""
+
+    def __init__(self, rate: Rate | None, currency: Currency) -> None:
+        super().__init__()
+        self.category_id = rate.category_id if rate else None
+        self.error = ""
+        self.name = make_placeholder_edit(_("Name of the rate"))
+        self.amount = with_accessible_name(MoneyEdit(currency=currency), _("Amount"), width=120)
+        self.amount.setPlaceholderText(_("Amount"))
+        self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
+        with_accessible_name(self.payer, _("Per person or per household"), min_width=150)
+        self.remove = icon_button("x", _("Remove this rate"))
+        self.remove.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # emptying both fields also removes the rate
+        self._message = FieldMessage()
+        self.setLayout(column(row((self.name, 1), self.amount, self.payer, self.remove), self._message, spacing=2))
+        if rate is not None:
+            self.name.setText(rate.name)
+            self.amount.set_value(rate.amount)
+            self.payer.set_value(rate.is_per_household)
+        self.show_error("")
+
+    @property
+    def is_blank(self) -> bool:
+        return not (self.name.text().strip() or self.amount.text().strip())
+
+    def rate(self) -> Rate:
+        """Return the typed rate. A missing or unreadable amount counts as zero."""
+        return Rate(
+            name=" ".join(self.name.text().split()),
+            amount=self.amount.value() or Decimal(0),
+            is_per_household=bool(self.payer.value()),
+            category_id=self.category_id,
+        )
+
+    def find_amount_error(self) -> str:
+        """Return why the amount cannot be read, or an empty string."""
+        try:
+            return _("Type the amount, or 0 if this rate is free.") if self.amount.checked_value() is None else ""
+        except UserError as error:
+            return str(error)
+
+    def show_error(self, text: str, field: QLineEdit | None = None) -> None:
+        """Show an error and outline its field. An empty text clears both."""
+        self.error = text
+        self._message.show_message("error", text)
+        for edit in (self.name, self.amount):
+            set_prop(edit, state="error" if text and edit is field else "")
+
+
+class RatesEditor(QWidget):
+    """Edit rates in rows. Blank rows are ignored; call ``validate`` before using ``rates``.
+
+    Enter moves to the next field and adds a row after the last one; in a blank row it emits ``finished``.
+    ``changed`` is emitted on each user edit.
+    """
+
+    changed = Signal()
+    finished = Signal()
+
+    def __init__(self, currency: Currency = EUR, *, has_households: bool = True, min_rows: int = 1) -> None:
+        super().__init__()
+        self.lines: list[RateLine] = []
+        self._currency, self._has_households, self._min_rows = currency, has_households, min_rows
+        self._rows = column(spacing=6)
+        self.add_button = button(_("Add a rate"), "link", icon="plus", on=self.add_rate, compact=True)
+        self.setLayout(column(self._rows, row(self.add_button, None), spacing=6))
+        self.set_rates(())
+
+    def set_rates(self, rates: Sequence[Rate]) -> None:
+        """Replace the rows, adding blank ones up to the minimum number."""
+        for line in list(self.lines):
+            self._delete_line(line)
+        for rate in (*rates, *[None] * (self._min_rows - len(rates))):
+            self._append_line(rate)
+
+    def rates(self) -> tuple[Rate, ...]:
+        """Return the rates of the rows that are not blank, with the ``category_id`` that each was given."""
+        return tuple(line.rate() for line in self.lines if not line.is_blank)
+
+    def validate(self) -> bool:
+        """Show each row's error, focus the first, and return whether all rows are valid."""
+        lines = [line for line in self.lines if not line.is_blank]
+        errors = find_rate_errors(self.rates())
+        for position, line in reversed(list(enumerate(lines))):
+            rate = line.rate()
+            is_name_wrong = position in errors and rate.amount >= 0
+            field = line.name if is_name_wrong else line.amount
+            line.show_error(str(errors.get(position) or line.find_amount_error()), field)
+            if line.error:
+                _focus(field)
+        return not any(line.error for line in lines)
+
+    def set_currency(self, currency: Currency) -> None:
+        """Set the currency of the amounts, without converting them."""
+        self._currency = currency
+        for line in self.lines:
+            line.amount.set_currency(currency)
+
+    def set_households_offered(self, is_offered: bool) -> None:
+        """Show or hide « par personne / par foyer ». Hiding it makes every rate individual."""
+        self._has_households = is_offered
+        for line in self.lines:
+            set_shown(line.payer, is_offered)
+            if not is_offered:
+                line.payer.set_value(False)
+
+    def add_rate(self) -> None:
+        """Add a blank row and focus it."""
+        _focus(self._append_line(None).name)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Move on when Enter is pressed in a row."""
+        if (
+            not isinstance(event, QKeyEvent)
+            or event.type() != QEvent.Type.KeyPress
+            or event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+            or event.modifiers() & Qt.KeyboardModifier.ControlModifier
+            or not isinstance(line := watched.parent(), RateLine)
+        ):
+            return False
+        if line.is_blank:
+            self.finished.emit()
+        elif watched is line.name:
+            _focus(line.amount)
+        elif line is self.lines[-1]:
+            self.add_rate()
+        else:
+            _focus(self.lines[self.lines.index(line) + 1].name)
+        return True
+
+    def _append_line(self, rate: Rate | None) -> RateLine:
+        line = RateLine(rate, self._currency)
+        previous = self.lines[-1].payer if self.lines else None
+        self.lines.append(line)
+        self._rows.addWidget(line)
+        set_shown(line.payer, self._has_households or bool(line.payer.value()))
+        show_added_widgets(self._rows)
+        for control in (line.name, line.amount, line.payer):
+            control.installEventFilter(self)
+        for signal in (line.name.textEdited, line.amount.textEdited, line.payer.activated):
+            signal.connect(self._on_edited)
+        line.remove.clicked.connect(self._on_remove_clicked)
+        stops = (previous, line.name, line.amount, line.payer, self.add_button)
+        for before, after in pairwise(stop for stop in stops if stop is not None):
+            QWidget.setTabOrder(before, after)
+        self.setFocusProxy(self.lines[0].name)
+        return line
+
+    def _delete_line(self, line: RateLine) -> None:
+        self.lines.remove(line)
+        self._rows.removeWidget(line)
+        line.hide()
+        line.deleteLater()
+
+    def _on_edited(self) -> None:
+        if isinstance(line := self.sender().parent(), RateLine):
+            line.show_error("")
+        self.changed.emit()
+
+    def _on_remove_clicked(self) -> None:
+        if isinstance(line := self.sender().parent(), RateLine) and line in self.lines:
+            self._delete_line(line)
+            if not self.lines:
+                self._append_line(None)
+            self.setFocusProxy(self.lines[0].name)
+            self.changed.emit()
+
+
+def _focus(field: QLineEdit) -> None:
+    field.setFocus(Qt.FocusReason.TabFocusReason)
+    scroll_into_view(field)
