@@ -273,6 +273,25 @@ class EditContact:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NewGuardian:
+    """Describe a legal guardian who is no member. Raises ``ValidationError``."""
+
+    first_name: str = ""
+    last_name: str
+    email: str = ""
+    phone: str = ""
+    territory: Territory = Territory.METROPOLE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("last_name", N_("A person needs a family name."))
+        check.parse("email", check_email)
+        check.parse("phone", lambda text: check_phone(text, self.territory.value))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AddConsent:
     """Record a person's consent to a purpose, with its date and text, or an opt-out (GDPR-1)."""
 

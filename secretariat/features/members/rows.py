@@ -146,10 +146,26 @@ class ConsentRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RelativeRow:
+    """Hold a person of a member's household, a guardian or a child. ``phone`` is the mobile number if there is one."""
+
+    party_id: int
+    version: int
+    name: str
+    first_name: str
+    last_name: str
+    email: str
+    phone: str
+    is_member: bool
+    is_minor: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MemberDetail(PartyFacts):
     """Hold a member's full record, as the editor loads it. Dated lists are ordered latest first.
 
-    ``memberships`` begins with the current one and is empty for a person who is only a contact.
+    ``memberships`` begins with the current one and is empty for a person who is only a contact. ``household`` lists
+    the other persons who live there. ``guardian`` and ``wards`` leave out children who have turned 18.
     """
 
     id: int
@@ -166,6 +182,9 @@ class MemberDetail(PartyFacts):
     domains: tuple[str, ...]
     consents: tuple[ConsentRow, ...]
     former_names: tuple[str, ...] = ()
+    household: tuple[RelativeRow, ...] = ()
+    guardian: RelativeRow | None = None
+    wards: tuple[RelativeRow, ...] = ()
 
     @property
     def membership(self) -> MembershipRow | None:

@@ -3,14 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.commands import NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.queries import select_absorbed_ids
+from secretariat.features.members.queries.households import load_guardian
+from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.age import is_adult, is_minor
 
 
 def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:
@@ -51,24 +60,62 @@ def remove_from_household(unit: WriteUnit, party_id: int) -> None:
         unit.delete(unit.get(Household, household_id))
 
 
-def set_guardian(unit: WriteUnit, minor_id: int, guardian_id: int | None) -> None:
-    """Record a minor's guardian, or remove the guardian if ``guardian_id`` is None.
+def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | None) -> int | None:
+    """Record a minor's guardian, or remove the guardian if ``guardian`` is None, and return the guardian's party id.
 
-    Raises ``UserError`` if the guardian is the minor or an organisation.
+    A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. A former guardian to whom
+    nothing else refers is deleted. Raises ``UserError`` if the guardian is the minor, a child or an organisation.
     """
     link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
-    if guardian_id is None:
-        if link is not None:
-            unit.delete(link)
-        return
+    former_id = link.guardian_id if link else None
+    guardian_id = _find_or_add_guardian(unit, guardian) if isinstance(guardian, NewGuardian) else guardian
+    if guardian_id is not None:
+        _check_can_be_guardian(unit, minor_id, guardian_id)
+        if link is None:
+            unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
+        else:
+            link.guardian_id = guardian_id
+    elif link is not None:
+        unit.delete(link)
+    unit.session.flush()
+    if former_id is not None and former_id != guardian_id:
+        _delete_if_unreferenced(unit, former_id)
+    return guardian_id
+
+
+def _find_or_add_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:
+    """Return the id of the person with this name and the same e-mail or phone, adding the person if there is none."""
+    namesakes = select(Party).where(
+        Party.kind == PartyKind.PERSON,
+        Party.folded_name == name_key(guardian.first_name + guardian.last_name),
+        Party.id.not_in(select_absorbed_ids()),
+    )
+    for person in unit.session.scalars(namesakes.order_by(Party.id)):
+        has_same_email = guardian.email and person.email.lower() == guardian.email.lower()
+        if has_same_email or (guardian.phone and guardian.phone in (person.phone, person.mobile)):
+            person.email = person.email or guardian.email
+            return person.id
+    contact = NewContact(first_name=guardian.first_name, last_name=guardian.last_name, email=guardian.email)
+    values = build_person_values(0, contact) | {"phone": guardian.phone}
+    del values["id"]
+    return unit.add(Party(**values)).id
+
+
+def _check_can_be_guardian(unit: WriteUnit, minor_id: int, guardian_id: int) -> None:
     if guardian_id == minor_id:
         raise UserError(N_("Choose another person as the legal guardian."))
     _check_is_person(unit, minor_id)
     _check_is_person(unit, guardian_id)
-    if link is None:
-        unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
-    else:
-        link.guardian_id = guardian_id
+    guardian = unit.get(Party, guardian_id)
+    today = unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
+    has_guardian = load_guardian(unit.session, guardian_id, today) is not None
+    if is_minor(guardian.born_on, today) or (has_guardian and not is_adult(guardian.born_on, today)):
+        raise UserError(N_("{name} is a minor. Choose an adult as the legal guardian."), name=guardian.name)
+
+
+def _delete_if_unreferenced(unit: WriteUnit, party_id: int) -> None:
+    if not find_referenced_ids(unit, Party, [party_id]):
+        unit.delete(unit.get(Party, party_id))
 
 
 def _check_is_person(unit: WriteUnit, party_id: int) -> None:

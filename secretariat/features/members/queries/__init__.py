@@ -33,6 +33,7 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
+from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.rows import (
     AddressRow,
     CategoryRow,
@@ -47,6 +48,7 @@ from secretariat.features.members.rows import (
     StateRow,
 )
 from secretariat.features.members.rules import ContactRoleKind, State
+from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 _MIN_SIMILARITY = 88
@@ -188,6 +190,9 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         domains=tuple(session.scalars(tags)),
         former_names=load_former_names(session, party_id).get(party_id, ()),
         consents=_load_child_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
+        household=load_housemates(session, party_id, on),
+        guardian=None if is_adult(party.born_on, on) else load_guardian(session, party_id, on),
+        wards=load_wards(session, party_id, on),
     )
 
 

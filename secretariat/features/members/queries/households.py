@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from sqlalchemy import select
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Select, exists, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.members.models import Guardianship, HouseholdMember
+from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
+from secretariat.features.members.rows import RelativeRow
+from secretariat.features.members.rules.age import is_adult, is_minor
 
 
 def load_household_ids(session: Session) -> dict[int, int]:
@@ -16,3 +21,48 @@ def load_household_ids(session: Session) -> dict[int, int]:
 def load_guardian_ids(session: Session) -> dict[int, int]:
     """Load the party id of each recorded guardian, by the party id of the child, even one who is now an adult."""
     return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).tuples().all())
+
+
+def load_housemates(session: Session, party_id: int, on: date) -> tuple[RelativeRow, ...]:
+    """Load the other persons of a person's household, those who are adults on a date first."""
+    household = select(HouseholdMember.household_id).where(HouseholdMember.party_id == party_id)
+    others = select(HouseholdMember.party_id).where(
+        HouseholdMember.household_id.in_(household), HouseholdMember.party_id != party_id
+    )
+    return tuple(sorted(_load_relatives(session, others, on), key=lambda row: row.is_minor))
+
+
+def load_guardian(session: Session, party_id: int, on: date) -> RelativeRow | None:
+    """Load a person's recorded guardian, whatever the person's age, or None."""
+    guardian = select(Guardianship.guardian_id).where(Guardianship.minor_id == party_id)
+    return next(iter(_load_relatives(session, guardian, on)), None)
+
+
+def load_wards(session: Session, party_id: int, on: date) -> tuple[RelativeRow, ...]:
+    """Load the children for whom a person is the guardian on a date."""
+    children = select(Guardianship.minor_id).where(Guardianship.guardian_id == party_id)
+    return tuple(row for row in _load_relatives(session, children, on) if row.is_minor)
+
+
+def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[RelativeRow]:
+    query = select(
+        Party,
+        exists().where(Membership.party_id == Party.id),
+        exists().where(Guardianship.minor_id == Party.id).correlate(Party),
+    )
+    return [
+        RelativeRow(
+            party_id=party.id,
+            version=party.version,
+            name=party.name,
+            first_name=party.first_name,
+            last_name=party.last_name,
+            email=party.email,
+            phone=party.mobile or party.phone,
+            is_member=bool(is_member),
+            is_minor=not is_adult(party.born_on, on) if has_guardian else is_minor(party.born_on, on),
+        )
+        for party, is_member, has_guardian in session.execute(
+            query.where(Party.id.in_(party_ids.correlate(None))).order_by(Party.sort_key, Party.id)
+        )
+    ]

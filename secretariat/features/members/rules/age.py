@@ -10,3 +10,16 @@ AGE_OF_MAJORITY = 18  # Code civil, article 414
 def is_younger_than(years: int, born_on: date | None, on: date) -> bool:
     """Return whether a person is under an age on a date. Without a date of birth, they count as old enough."""
     return born_on is not None and on < add_months(born_on, 12 * years)
+
+
+def is_minor(born_on: date | None, on: date) -> bool:
+    """Return whether a date of birth is known and shows that the person is under 18 on a date."""
+    return is_younger_than(AGE_OF_MAJORITY, born_on, on)
+
+
+def is_adult(born_on: date | None, on: date) -> bool:
+    """Return whether a date of birth is known and shows that the person is 18 or older on a date.
+
+    A guardian acts until then, so also for a child whose date of birth nobody entered.
+    """
+    return born_on is not None and not is_minor(born_on, on)

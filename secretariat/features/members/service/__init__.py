@@ -60,6 +60,7 @@ from secretariat.features.members.service.categories_fields_and_lists import (
 )
 from secretariat.features.members.service.contacts_and_consents import ContactActions
 from secretariat.features.members.service.deletion import remove_parties
+from secretariat.features.members.service.households import HouseholdActions
 
 _ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
 _RESTORED = (N_("Member {name} brought back"), N_("{count} members brought back"))
@@ -69,7 +70,9 @@ Tasks = Sequence[tuple[str, date | None]]
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
-class MembersService(ContactActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions):
+class MembersService(
+    ContactActions, HouseholdActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions
+):
     """Add, edit and end members, their contacts, categories, colleges and domains of competence."""
 
     categories = query_method(queries.load_categories)

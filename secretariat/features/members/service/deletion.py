@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Base, Record
@@ -21,6 +21,7 @@ from secretariat.features.members.models import (
     PartyDomain,
     PartyName,
 )
+from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules.errors import InUseError
 
 _MEMBER_TABLES = frozenset(
@@ -40,24 +41,6 @@ _MEMBER_TABLES = frozenset(
     )
 )
 _PERSON_TABLES = frozenset(kind.__tablename__ for kind in (Consent, PartyName))
-_CHUNK = 500
-
-
-def find_referenced_ids(
-    unit: WriteUnit, kind: type[Record], ids: Sequence[int], *, ignored_tables: Collection[str] = ()
-) -> set[int]:
-    """Return the ids that a foreign key in any table references, except in ``ignored_tables``."""
-    referenced: set[int] = set()
-    for table in Base.metadata.sorted_tables:
-        if table.name in ignored_tables:
-            continue
-        for key in table.foreign_keys:
-            if key.column.table.name != kind.__tablename__:
-                continue
-            for start in range(0, len(ids), _CHUNK):
-                query = unit.session.query(key.parent).filter(key.parent.in_(ids[start : start + _CHUNK])).distinct()
-                referenced.update(id_ for (id_,) in query)
-    return referenced
 
 
 def check_row_unreferenced(unit: WriteUnit, kind: type[Record], row_id: int, name: str) -> None:
