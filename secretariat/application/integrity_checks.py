@@ -19,7 +19,7 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
     """
     counts = app.overview.counts()
     broken = app.minute_book.verify()
-    events = app.events.counts(app.today.year)
+    events = app.events.counts(app.association.period().year)
     return {
         "integrity": app.store.check_integrity(),
         "schema": get_head_revision(),

@@ -199,6 +199,14 @@ def is_name_prefix(typed: str, name: str) -> bool:
     return bool(sought) and any("".join(parts[index:]).startswith(sought) for index in range(len(parts)))
 
 
+def starts_name_words(query: str, *names: str) -> bool:
+    """Return whether each term of a query starts a word of the names: « bert » fits « Bertin », not « Robert ».
+
+    Searches list these matches before those in the middle of a word.
+    """
+    return all(any(is_name_prefix(term, name) for name in names) for term in parse_search_terms(query))
+
+
 def name_key_from_normalized(folded: str) -> str:
     """Return :func:`name_key` for an already normalised text."""
     if folded.isalnum():

@@ -30,7 +30,15 @@ from secretariat.features.association.models import (
     StatuteText,
 )
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow, Stationery, StatuteRow
-from secretariat.features.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
+from secretariat.features.association.rules import (
+    MeetingKind,
+    MembershipPeriod,
+    MembershipYearKind,
+    Statutes,
+    Territory,
+    compute_membership_period,
+    resolve_statutes,
+)
 
 _TIME_ZONE = select(Association.time_zone)
 _ADVISORY_LOCK_KEY = 0x4C4F434B
@@ -72,6 +80,13 @@ def load_enabled_features(session: Session) -> frozenset[str]:
 def load_member_kind(session: Session) -> MemberKind:
     """Load who the members are; both persons and organisations if there is no association yet."""
     return session.scalar(select(Association.member_kind)) or MemberKind.BOTH
+
+
+def load_year_starting_in(session: Session, year: int) -> MembershipPeriod:
+    """Load the association's year that begins in a calendar year: 2026 gives « 2026-2027 » for a September season."""
+    row = session.execute(select(Association.year_kind, Association.year_start_month)).first()
+    kind, month = row or (MembershipYearKind.FIXED, 1)
+    return compute_membership_period(kind, month, date(year, 12, 31))
 
 
 def load_territory(session: Session) -> Territory:

@@ -84,7 +84,13 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
         )
         return
     echo_table(
-        (_("Person"), _("Organisation"), _("Recognised by"), _("Price"), _("What will be done")),
+        (
+            _("Person"),
+            _("Organisation") if context.app.member_kind.has_organisations else "",
+            _("Recognised by"),
+            _("Price"),
+            _("What will be done"),
+        ),
         [
             (
                 step.name,
@@ -220,7 +226,7 @@ def _add_copy_command(events: Any) -> None:
 
 
 def _get_year(context: CommandContext, arguments: Any) -> int:
-    return int(arguments.year or context.app.today.year)
+    return int(arguments.year or context.app.association.period().year)
 
 
 def list_events(context: CommandContext, arguments: Any) -> None:
@@ -250,14 +256,14 @@ def list_events(context: CommandContext, arguments: Any) -> None:
         ],
     )
     counts = context.app.events.counts(year)
-    echo(_("{held} held of {total} in {year}.", held=counts.held, total=counts.total, year=year))
+    echo(_("{held} held of {total} in {year}.", held=counts.held, total=counts.total, year=counts.label))
 
 
 def write_calendar(context: CommandContext, arguments: Any) -> None:
     """Export a year's events as an iCalendar file."""
     target = check_document_path(arguments.target, ending=".ics")
-    year = _get_year(context, arguments)
-    count = context.app.events.export_calendar(target, date(year, 1, 1), date(year, 12, 31))
+    period = context.app.association.period(date(_get_year(context, arguments), 12, 31))
+    count = context.app.events.export_calendar(target, period.starts_on, period.ends_on)
     echo(ngettext("{count} event written: {file}", "{count} events written: {file}", count, file=target))
 
 

@@ -7,12 +7,14 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import (
     EventRoute,
     EventsRoute,
 )
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.events.rows import EventRow, RegistrationBalanceRow
 from secretariat.features.events.rules import EventMode, EventStatus
 from secretariat.features.events.rules.tickets import ZERO
@@ -125,18 +127,20 @@ def _format_event_summary(event: EventRow, *, with_time: bool = False) -> str:
     return join_details(locale_formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
 
 
-def build_events_figure(events: Iterable[EventRow], today: date) -> KeyFigure:
+def build_events_figure(events: Iterable[EventRow], today: date, year: MembershipPeriod) -> KeyFigure:
     """Count this year's events and attendance, ignoring cancelled, postponed and draft events."""
     year_events = [
-        event for event in events if event.starts_on.year == today.year and event.status not in _IGNORED_EVENT_STATUSES
+        event
+        for event in events
+        if year.starts_on <= event.starts_on <= year.ends_on and event.status not in _IGNORED_EVENT_STATUSES
     ]
     months = [0] * 12
     for event in year_events:
-        months[event.starts_on.month - 1] += 1
+        months[event.starts_on.month - year.starts_on.month] += 1
     held = [event for event in year_events if event.status is EventStatus.HELD]
     attendance_count = sum(event.counts.present for event in held)
     number = locale_formatting.format_number
-    first_days = (date(today.year, month, 1) for month in range(1, 13))
+    first_days = (add_months(year.starts_on, rank) for rank in range(12))
     return KeyFigure(
         title=_("Events held"),
         figure=_("{held} of {total}", held=number(len(held)), total=number(len(year_events))),
@@ -146,9 +150,9 @@ def build_events_figure(events: Iterable[EventRow], today: date) -> KeyFigure:
         chart=MonthChart(
             values=tuple(months),
             labels=tuple(locale_formatting.format_month_year(day)[0].upper() for day in first_days),
-            past_count=today.month - 1 + (today.day > 15),
+            past_count=(today.month - year.starts_on.month) % 12 + (today.day > 15),
             description=_(
-                "{held} events held of {total} in {year}", held=len(held), total=len(year_events), year=today.year
+                "{held} events held of {total} in {year}", held=len(held), total=len(year_events), year=year.label
             ),
         ),
         route=EventsRoute(),

@@ -192,14 +192,15 @@ def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]
     from secretariat.features.events.dashboard import iter_event_dates
 
     today = now.date()
-    last_year = today.year + 1 if today.month == 12 else today.year
-    return iter_event_dates(app.events.rows(today, date(last_year, 12, 31)), today)
+    last_on = app.association.period(today + timedelta(days=31)).ends_on  # next year's too in the last month
+    return iter_event_dates(app.events.rows(today, last_on), today)
 
 
 def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
     from secretariat.features.events.dashboard import build_events_figure
 
-    return build_events_figure(app.events.year_rows(now.year), now.date())
+    year = app.association.period(now.date())
+    return build_events_figure(app.events.year_rows(year.year), now.date(), year)
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure), order=30)

@@ -21,7 +21,9 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
-    nearest = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
+    nearest = sorted(
+        app.events.year_rows(app.association.period().year), key=lambda row: abs(row.starts_at - app.clock.now())
+    )
     yield from (app.event_letters.prepare_mailing(row.id, template.name) for row in nearest[:MAX_SAMPLE_RECORDS])
 
 

@@ -86,7 +86,7 @@ def _apply_version_option(context: CommandContext, arguments: Any, year: int) ->
 def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
     from secretariat.features.reports.indicators import get_all_indicators
     from secretariat.features.reports.rules import ReportCard
-    from secretariat.features.reports.text import convert_figure_value, format_figure_label
+    from secretariat.features.reports.text import convert_figure_value, format_figure_definition, format_figure_label
     from secretariat.features.reports.workbook_export import get_unit_symbol
 
     report = detail.report
@@ -112,7 +112,7 @@ def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
             "value": convert_figure_value(figure.value, figure.whole, figure.unit, report.currency),
             "before": convert_figure_value(figure.before, figure.before_whole, figure.unit, report.currency),
             "aside": figure.aside,
-            "definition": _(figure.indicator.definition),
+            "definition": format_figure_definition(report, figure),
         }
         for figure in report.figures
     }

@@ -372,6 +372,8 @@ def build_full_report(report: AnnualReport, association: AssociationDetail, logo
     chapters = []
     for title, cards in _CHAPTERS:
         filled_cards = [card for card in cards if report.get_card_figures(card)]
+        if ReportCard.FIRMS in filled_cards and not report.member_kind.has_organisations:
+            filled_cards.remove(ReportCard.FIRMS)  # it would be empty, since the PDF names no person
         figures_to_define = [report.get_card_figures(card)[0] for card in filled_cards if card not in FACT_CARDS]
         in_tables = {
             figure.indicator.definition
@@ -384,10 +386,10 @@ def build_full_report(report: AnnualReport, association: AssociationDetail, logo
         if filled_cards or not title:
             chapters.append(
                 PdfReportChapter(
-                    title=_(heading) if heading else "",
+                    title=reports_text.translate_for_report(report, heading) if heading else "",
                     parts=tuple(_build_card_part(report, card, _MAX_BARS.get(card)) for card in filled_cards),
                     foot=_format_definitions(
-                        figures_to_define if title else (*_select_headline_figures(report), *figures_to_define)
+                        report, figures_to_define if title else (*_select_headline_figures(report), *figures_to_define)
                     ),
                 )
             )
@@ -419,7 +421,9 @@ def build_portrait(report: AnnualReport, association: AssociationDetail, logo: b
     )
     return AnnualReportDocument(
         letterhead=build_letterhead(association, logo),
-        title=_("The network in {year}", year=reports_text.format_report_period_name(report)),
+        title=reports_text.translate_for_report(
+            report, N_("The network in {year}"), year=reports_text.format_report_period_name(report)
+        ),
         year=report.label,
         occasion=_("Portrait in figures"),
         lead=tuple(
@@ -427,7 +431,9 @@ def build_portrait(report: AnnualReport, association: AssociationDetail, logo: b
         ),
         tiles=_build_tiles(report),
         chapters=(
-            PdfReportChapter(title="", parts=parts, foot=_format_definitions(_select_headline_figures(report)[:4])),
+            PdfReportChapter(
+                title="", parts=parts, foot=_format_definitions(report, _select_headline_figures(report)[:4])
+            ),
         ),
         status_note=_format_status_note(report),
         contact=_("To learn more: {contact}", contact=" · ".join(filter(None, contact_details)))
@@ -471,8 +477,8 @@ def _build_tiles(report: AnnualReport) -> tuple[KeyFigureTile, ...]:
     )
 
 
-def _format_definitions(figures: Iterable[IndicatorFigure]) -> str:
-    definitions = dict.fromkeys(_(figure.indicator.definition) for figure in figures)
+def _format_definitions(report: AnnualReport, figures: Iterable[IndicatorFigure]) -> str:
+    definitions = dict.fromkeys(reports_text.format_figure_definition(report, figure) for figure in figures)
     return " ".join((_("Definitions."), *definitions)) if definitions else ""
 
 
@@ -491,7 +497,7 @@ def _build_card_part(
         facts = tuple(
             PdfIndicator(
                 reports_text.format_figure_label(report, figure),
-                _(figure.indicator.definition),
+                reports_text.format_figure_definition(report, figure),
                 reports_text.format_figure_value(report, figure),
                 reports_text.format_compared_value(report, figure),
             )

@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from functools import cache
 
 from secretariat.core.i18n import N_
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.rules import FigureUnit, Indicator, ReportCard
@@ -155,9 +156,19 @@ _INDICATORS = {
 """Indicators by key. The key of a figure in a family has a suffix, as in ``kind:webinar``."""
 
 
-def list_indicators(features: Collection[str]) -> dict[str, Indicator]:
-    """Return the indicators by key in display order, with those that these features contribute."""
-    indicators = dict(_INDICATORS)
+_CLUSTER_KEYS = frozenset(
+    "jobs jobs_known job size domain areas area place organisations helped trainings presence".split()  # noqa: SIM905
+)
+"""Indicators on companies, the territory and registrations, which mean nothing to an association of persons."""
+
+
+def list_indicators(features: Collection[str], member_kind: MemberKind = MemberKind.BOTH) -> dict[str, Indicator]:
+    """Return by key, in display order, the indicators that suit the members and those of these features."""
+    indicators = {
+        key: indicator
+        for key, indicator in _INDICATORS.items()
+        if member_kind.has_organisations or key not in _CLUSTER_KEYS
+    }
     for build in REPORT_FIGURES.enabled(features):
         indicators |= build().indicators
     cards = list(ReportCard)

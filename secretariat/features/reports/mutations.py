@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.features.reports.queries import draft_and_frozen_reports
 from secretariat.features.reports.rules import ReportCard
@@ -39,7 +40,8 @@ def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
     version = get_or_create_report_version(unit, year)
     if version.frozen_at is not None:
         raise ReportFrozenError(
-            N_("The report of {year} is frozen. Choose “Make the report again” to change it."), year=year
+            N_("The report of {year} is frozen. Choose “Make the report again” to change it."),
+            year=load_year_starting_in(unit.session, year).label,
         )
     return version
 

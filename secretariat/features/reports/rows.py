@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.core.i18n import _
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.reports.indicators import get_indicator
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard, TimeGiven
@@ -68,6 +69,7 @@ class AnnualReport:
     compared_label: str
     currency: str
     has_provinces: bool
+    member_kind: MemberKind = MemberKind.BOTH
     figures: tuple[IndicatorFigure, ...]
     persons: frozenset[str] = frozenset()
     restated: tuple[IndicatorFigure, ...] = ()

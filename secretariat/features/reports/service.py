@@ -91,6 +91,10 @@ def _load_official_report(session: Session, year: int) -> AnnualReport | None:
 class ReportsService(BaseService):
     """Compute, annotate, freeze and export annual reports (decision 058)."""
 
+    def _format_year(self, year: int) -> str:
+        with self._store.read() as unit:
+            return association.load_year_starting_in(unit.session, year).label
+
     def detail(
         self, year: int | None = None, *, compared_year: int | None = None, number: int | None = None
     ) -> ReportDetail:
@@ -123,7 +127,9 @@ class ReportsService(BaseService):
 
         Raises ``ReportFrozenError``, or ``StaleRecordError`` carrying the ``text`` that a colleague saved.
         """
-        with self._store.write(N_("Sentence of the report of {year} corrected"), year=command.year) as unit:
+        with self._store.write(
+            N_("Sentence of the report of {year} corrected"), year=self._format_year(command.year)
+        ) as unit:
             version = mutations.require_draft_version(unit, command.year)
             row = mutations.load_version_texts(unit, version).get(command.card) or ReportText(
                 report_id=version.id, card=command.card
@@ -135,7 +141,9 @@ class ReportsService(BaseService):
 
     def reset_sentence(self, year: int, card: ReportCard) -> None:
         """Replace a card's typed sentence by the suggested one. Raises ``ReportFrozenError``."""
-        with self._store.write(N_("Sentence of the report of {year} proposed again"), year=year) as unit:
+        with self._store.write(
+            N_("Sentence of the report of {year} proposed again"), year=self._format_year(year)
+        ) as unit:
             if (
                 row := mutations.load_version_texts(unit, mutations.require_draft_version(unit, year)).get(card)
             ) is not None:
@@ -148,7 +156,7 @@ class ReportsService(BaseService):
             names_firms: Name the most present organisations in the PDF.
             counts_managers: Count a member without employees as one job.
         """
-        with self._store.write(N_("Report of {year} set"), year=year) as unit:
+        with self._store.write(N_("Report of {year} set"), year=self._format_year(year)) as unit:
             version = mutations.require_draft_version(unit, year)
             if names_firms is not None:
                 version.names_firms = names_firms
@@ -157,7 +165,7 @@ class ReportsService(BaseService):
 
     def freeze(self, year: int, *, compared_year: int | None = None) -> None:
         """Store a draft's figures and sentences permanently. Raises ``ReportFrozenError``."""
-        with self._store.write(N_("Report of {year} frozen"), year=year) as unit:
+        with self._store.write(N_("Report of {year} frozen"), year=self._format_year(year)) as unit:
             mutations.freeze(unit, mutations.require_draft_version(unit, year), compared_year)
 
     def attach_to_assembly(self, year: int, meeting_id: int, *, compared_year: int | None = None) -> None:
@@ -165,7 +173,9 @@ class ReportsService(BaseService):
 
         Raises ``UserError`` unless the meeting is a coming ordinary assembly, or if the report is empty.
         """
-        with self._store.write(N_("Report of {year} frozen and joined to the assembly"), year=year) as unit:
+        with self._store.write(
+            N_("Report of {year} frozen and joined to the assembly"), year=self._format_year(year)
+        ) as unit:
             session, meeting, version = (
                 unit.session,
                 unit.get(Meeting, meeting_id),
@@ -219,9 +229,10 @@ class ReportsService(BaseService):
         """Start a draft after a frozen report, copying its typed sentences; return the version number."""
         with self._store.write("") as unit:
             last = mutations.get_or_create_report_version(unit, year)
+            label = association.load_year_starting_in(unit.session, year).label
             if last.frozen_at is None:
-                raise UserError(N_("The report of {year} is a draft: it is counted anew each time."), year=year)
-            unit.label(N_("Version {number} of the report of {year} begun"), number=last.number + 1, year=year)
+                raise UserError(N_("The report of {year} is a draft: it is counted anew each time."), year=label)
+            unit.label(N_("Version {number} of the report of {year} begun"), number=last.number + 1, year=label)
             return mutations.add_next_version(unit, last).number
 
     def write_pdf(self, report: AnnualReport, target: Target) -> int:

@@ -34,6 +34,27 @@ _PROVINCE_LABELS = {
     ReportCard.JOBS.label: N_("Jobs by province"),
     N_("Départements covered"): N_("Provinces covered"),
 }
+_CLUB_TEXTS = {
+    ReportCard.FIRMS.label: N_("By member"),
+    ReportCard.CATEGORIES.label: N_("Members by rate"),
+    ReportCard.DUES.label: N_("Dues collected by rate"),
+    ReportCard.NETWORK.label: N_("What the association did"),
+    N_("The bodies and the network"): N_("The life of the association"),
+    N_("The network in {year}"): N_("The association in {year}"),
+    N_("In {year}, the network gathered {members}"): N_("In {year}, the association had {members}"),
+    N_("A firm counts the participations of its people while it is a member."): N_(
+        "The number of events at which each member was present."
+    ),
+    N_("The members who had no dues past their term on the last day."): N_(
+        "The members who had paid their dues, or had nothing to pay, on the last day."
+    ),
+    N_("Dues called in all"): N_("Dues expected in all"),
+    N_("The dues of the year that were called by the last day, with their reductions; cancelled ones apart."): N_(
+        "The dues of the year, paid or not."
+    ),
+    N_("Dues collected, out of dues called."): N_("Dues collected, out of dues expected."),
+    N_("{share} of the dues that were called had come in on {day}."): N_("{share} of the dues had been paid on {day}."),
+}
 _SECONDARY_TITLES = {
     ReportCard.KINDS: N_("events"),
     ReportCard.MONTHS: N_("events"),
@@ -84,17 +105,27 @@ def format_attendance_bracket(lower_bound: int) -> str:
     )
 
 
+def translate_for_report(report: AnnualReport, message: str, **values: object) -> str:
+    """Translate a message in the words that suit the association: provinces, and no company word for persons."""
+    if report.has_provinces:
+        message = _PROVINCE_LABELS.get(message, message)
+    return _(message if report.member_kind.has_organisations else _CLUB_TEXTS.get(message, message), **values)
+
+
+def format_figure_definition(report: AnnualReport, figure: IndicatorFigure) -> str:
+    return translate_for_report(report, figure.indicator.definition)
+
+
 def format_card_title(report: AnnualReport, card: ReportCard) -> str:
     """Return a report card's title, with provinces instead of départements where they apply."""
     if card is ReportCard.MONEY and report.get("subsidies") is None:
         return _("Dues")
-    return _(_PROVINCE_LABELS.get(card.label, card.label) if report.has_provinces else card.label)
+    return translate_for_report(report, card.label)
 
 
 def format_figure_label(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Return a figure's label, with provinces instead of départements where they apply."""
-    text = figure.indicator.label
-    return figure.name or _(_PROVINCE_LABELS.get(text, text) if report.has_provinces else text)
+    return figure.name or translate_for_report(report, figure.indicator.label)
 
 
 def format_secondary_title(card: ReportCard) -> str:
@@ -204,7 +235,9 @@ def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
         )
     if family in ("participations", "kind", "month"):
         return ngettext("{count} event held", "{count} events held", secondary)
-    return ngettext("{count} different person", "{count} different people", secondary) if family == "firm" else ""
+    if family == "firm" and figure.aside is not None:
+        return ngettext("{count} different person", "{count} different people", secondary)
+    return ""
 
 
 def format_line_contribution(line: FigureSourceLine, unit: FigureUnit, currency: str) -> str:
@@ -414,7 +447,12 @@ def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigur
     """Describe members and jobs: « En 2026, le réseau a réuni 184 adhérents… Ils emploient… »."""
     members, jobs = report.get("members"), report.get("jobs")
     assert members is not None
-    text = _("In {year}, the network gathered {members}", year=report.label, members=_format_members(members.value))
+    text = translate_for_report(
+        report,
+        N_("In {year}, the network gathered {members}"),
+        year=report.label,
+        members=_format_members(members.value),
+    )
     if (gain := _compute_gain(members)) > 0:
         text += ", " + _("{count} more than in {year}", count=format_number(gain), year=report.compared_label)
     elif gain:
@@ -479,8 +517,9 @@ def _describe_collection(report: AnnualReport, _figures: Sequence[IndicatorFigur
     rate = report.get("collection")
     if rate is None or not rate.whole:
         return ""
-    return _(
-        "{share} of the dues that were called had come in on {day}.",
+    return translate_for_report(
+        report,
+        N_("{share} of the dues that were called had come in on {day}."),
         share=format_figure_value(report, rate),
         day=locale_formatting.format_date(report.span.last_on),
     )

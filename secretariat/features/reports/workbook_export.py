@@ -47,7 +47,11 @@ def build_report_worksheets(
         for entry in participations
     ]
     cards = [_build_card_worksheet(report, card) for card in ReportCard if report.get_card_figures(card)]
-    return [*cards, WorksheetData(_("Raw data"), headers, rows), _build_sentences_worksheet(report)]
+    kept = range(len(headers)) if report.member_kind.has_organisations else (0, 1, 2, 3, 5)  # no organisation or area
+    raw_data = WorksheetData(
+        _("Raw data"), [headers[index] for index in kept], [[row[index] for index in kept] for row in rows]
+    )
+    return [*cards, raw_data, _build_sentences_worksheet(report)]
 
 
 def get_unit_symbol(unit: FigureUnit, currency: str) -> str:
@@ -65,7 +69,7 @@ def _build_card_worksheet(report: AnnualReport, card: ReportCard) -> WorksheetDa
         )
     headers = ["", report.label, report.compared_label, _("Change (%)"), _("Unit"), secondary_title, _("Definition")]
     rows = [
-        [*_build_cells(report, figure), secondary, _(figure.indicator.definition)]
+        [*_build_cells(report, figure), secondary, reports_text.format_figure_definition(report, figure)]
         for figure, secondary in zip(figures, secondary_values, strict=True)
     ]
     headers[0] = reports_text.format_card_title(report, card)

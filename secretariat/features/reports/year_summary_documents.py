@@ -22,6 +22,7 @@ from secretariat.features.events.rules import format_kind_plural
 from secretariat.features.members.rules import Gender, infer_gender
 from secretariat.features.reports.rows import AllMembersYear, MemberEventVisit, MemberYear, OpenEvent
 from secretariat.features.reports.rules import TimeGiven
+from secretariat.features.reports.text import format_report_year
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, TITLE, StructureMark
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import build_series_pdfs, write_series
@@ -336,11 +337,6 @@ class YearSummaryWriter:
         return top + high
 
 
-def format_span_years(span: AccountingPeriod) -> str:
-    """Format the calendar years of a period: « 2026 » or « 2026–2027 »."""
-    return "–".join(map(str, dict.fromkeys((span.first_on.year, span.last_on.year))))
-
-
 def format_summary_opening(member: MemberYear, span: AccountingPeriod) -> str:
     """Write the opening that thanks a member for visits and volunteer hours, or invites them.
 
@@ -365,7 +361,7 @@ def format_summary_opening(member: MemberYear, span: AccountingPeriod) -> str:
                 "We have not {seen} you in {year}. Our gatherings are open to you: it would be a pleasure to "
                 "welcome you there.",
                 seen=seen,
-                year=format_span_years(span),
+                year=format_report_year(span.first_on),
             )
         return _(
             "We have not {seen} you yet. Our gatherings are open to you: it would be a pleasure to welcome you there.",
@@ -493,7 +489,7 @@ def build_summary_labels(year: AllMembersYear, stationery: Stationery) -> YearSu
     return YearSummaryTexts(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Your year with us"),
-        year=format_span_years(year.span),
+        year=format_report_year(year.span.first_on),
         months=tuple(locale_formatting.format_short_month(add_months(year.span.first_on, rank)) for rank in range(12)),
         people_title=_("Who came from your side"),
         costs_title=_("What it cost you"),
@@ -507,7 +503,8 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
     """Build one member's yearly summary; a member who attended nothing gets a short one."""
     visits, association = member.visits, stationery.association
     coming, remark = _suggest_events(member, year.coming)
-    years = {event.starts_at.year for event in coming}
+    first_day = year.span.first_on
+    years = {event.starts_at.year - (event.starts_at.month < first_day.month) for event in coming}
     reference = (
         _("as of {date}", date=locale_formatting.format_day_month(year.today))
         if year.today < year.span.last_on
@@ -520,7 +517,9 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
         title=_("{name}, your first year with us", name=member.name)
         if member.is_first_year
         else _("{name}, your year with us", name=member.name),
-        coming_title=_("In {year}, for you", year=str(min(years))) if len(years) == 1 else _("Soon, for you"),
+        coming_title=_("In {year}, for you", year=format_report_year(first_day.replace(year=min(years))))
+        if len(years) == 1
+        else _("Soon, for you"),
         coming_remark=remark,
         coming=tuple(
             (format_weekday_and_time(event.starts_at), ", ".join(filter(None, (event.title, event.city))))

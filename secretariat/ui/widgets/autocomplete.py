@@ -7,11 +7,13 @@ from typing import Any
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QStringListModel, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QApplication, QCompleter, QWidget
+from PySide6.QtWidgets import QApplication, QCompleter, QLineEdit, QWidget
 
-from secretariat.core.text_normalization import name_key
+from secretariat.core.text_normalization import name_key, starts_name_words
 
 _KEY = Qt.ItemDataRole.UserRole
+MAX_RANKED_MATCHES = 2000
+"""Ranking more matches than this would slow typing down; one more letter narrows them."""
 _ACCEPT_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)
 _MODIFIER_KEYS = (Qt.Key.Key_Control, Qt.Key.Key_Alt, Qt.Key.Key_AltGr, Qt.Key.Key_Shift)
 
@@ -26,7 +28,18 @@ class _CompletionModel(QStringListModel):
 
     def __init__(self, choices: list[str], parent: QWidget) -> None:
         super().__init__(choices, parent)
-        self._keys = [name_key(choice) for choice in choices]
+        self._choices = [(choice, name_key(choice)) for choice in choices]
+        self._keys = [key for _choice, key in self._choices]
+
+    def rank_choices(self, typed: str) -> None:
+        """Move the choices with a word that starts with the typed text before the others."""
+        sought = name_key(typed)
+        matches = [choice for choice, key in self._choices if sought in key][:MAX_RANKED_MATCHES]
+        best = {choice for choice in matches if starts_name_words(typed, choice)}
+        ranked = sorted(self._choices, key=lambda pair: pair[0] not in best)
+        if (keys := [key for _choice, key in ranked]) != self._keys:
+            self._keys = keys
+            self.setStringList([choice for choice, _key in ranked])
 
     def data(self, index: QModelIndex | QPersistentModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         return self._keys[index.row()] if role == _KEY else super().data(index, role)
@@ -78,7 +91,10 @@ def make_completer(
     if isinstance(choices, QStringListModel):
         completer = _Completer(choices, parent)
     else:
-        completer = _NameCompleter(_CompletionModel(list(choices), parent), parent)
+        model = _CompletionModel(list(choices), parent)
+        if isinstance(parent, QLineEdit):
+            parent.textEdited.connect(model.rank_choices)  # emitted before the field updates its popup
+        completer = _NameCompleter(model, parent)
         completer.setCompletionRole(_KEY)
     completer.is_closed = is_closed
     completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)

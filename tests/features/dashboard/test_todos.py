@@ -336,7 +336,9 @@ def test_events_count_by_month_without_the_cancelled_ones() -> None:
     coming = _event(date(2027, 9, 5))
     gone = _event(date(2027, 9, 6), status=EventStatus.CANCELLED)
     other = _event(date(2026, 9, 6), status=EventStatus.HELD)
-    card = build_events_figure([held, coming, gone, other], TODAY)
+    card = build_events_figure(
+        [held, coming, gone, other], TODAY, compute_membership_period(MembershipYearKind.FIXED, 1, TODAY)
+    )
     assert (card.figure, card.sentence.split()[0]) == ("1 sur 2", "12")
     assert isinstance(card.chart, MonthChart)
     assert card.chart.values == (1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0)

@@ -22,7 +22,7 @@ from secretariat.db.store import Store
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
-from secretariat.features.events.rules import EventKind, EventState, RegistrationState
+from secretariat.features.events.rules import CLUB_KINDS, EventKind, EventState, RegistrationState
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.rules import Channel
@@ -258,7 +258,7 @@ def test_who_objects_to_being_named_is_counted_and_not_named(app: Application) -
 
 def test_the_fullest_page_stays_above_its_foot_and_inside_its_margins(app: Application) -> None:
     firm, long = create_debtors(app)["Horizon"], "Très longue appellation " * 6
-    for rank, kind in enumerate(EventKind):
+    for rank, kind in enumerate(kind for kind in EventKind if kind not in CLUB_KINDS):
         people = [(firm, f"{long}{letter}") for letter in "ABCDEFGHIJKL"]
         event(
             app,

@@ -54,7 +54,11 @@ def build_event_attendance_sheet(
             (pgettext("events", "Registered"), str(len(people))),
             (pgettext("events", "Present"), str(event.counts.present or "")),
         ),
-        headings=(_("Name and organisation"), "", _("Signature")),
+        headings=(
+            _("Name and organisation") if association.member_kind.has_organisations else _("Name"),
+            "",
+            _("Signature"),
+        ),
         signing=signing,
         leader=_("Trainer") if half_days else "",
     )

@@ -15,10 +15,10 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import name_key, normalize, parse_search_terms, search_key
+from secretariat.core.text_normalization import name_key, normalize, parse_search_terms, search_key, starts_name_words
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_enabled_features
+from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_registration_payments
 from secretariat.features.events.rows import (
@@ -43,6 +43,7 @@ from secretariat.features.events.rules import (
     build_kind_key,
     compute_event_status,
     get_event_group,
+    is_kind_suited,
     local_time_to_utc,
 )
 from secretariat.features.events.rules.tickets import ZERO, compute_ticket_balance, sum_ticket_payments
@@ -50,6 +51,7 @@ from secretariat.features.members.models import Contact, Membership, Party, Part
 from secretariat.features.members.rules import Gender, PartyKind, State, infer_gender
 
 _ORGANISATION = aliased(Party)
+_MAX_RANKED = 500
 _NAME_COLUMNS = (Party.id, Party.name, Party.email)
 
 
@@ -57,11 +59,6 @@ def load_zone_and_currency(session: Session) -> tuple[str, str]:
     """Load the association's time zone and currency; those of mainland France by default."""
     row = session.execute(select(Association.time_zone, Association.currency).limit(1)).first()
     return ("Europe/Paris", "EUR") if row is None else (row.time_zone, row.currency)
-
-
-def get_year_bounds(year: int, zone: str) -> tuple[datetime, datetime]:
-    """Return the start and exclusive end instants of a calendar year in a time zone."""
-    return local_time_to_utc(date(year, 1, 1), time(), zone), local_time_to_utc(date(year + 1, 1, 1), time(), zone)
 
 
 def load_event_rows(session: Session, starts: date, ends: date, *, now: datetime) -> tuple[EventRow, ...]:
@@ -154,14 +151,15 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
 
 
 def count_year_events(session: Session, year: int, *, now: datetime) -> YearCounts:
-    """Count a calendar year's events, excluding drafts, cancelled and undated ones (domain 10.3)."""
-    first, last = get_year_bounds(year, load_zone_and_currency(session)[0])
+    """Count an association year's events, except drafts, cancelled and undated ones (domain 10.3)."""
+    period, zone = load_year_starting_in(session, year), load_zone_and_currency(session)[0]
+    first, last = (local_time_to_utc(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))
     is_held = or_(Event.ends_at <= now, Event.state == EventState.HELD)
     query = select(func.count(), func.count().filter(is_held)).where(
         Event.starts_at >= first, Event.starts_at < last, Event.state.not_in(NOT_COUNTED)
     )
     total, held = session.execute(query).one()
-    return YearCounts(year=year, total=total, held=held)
+    return YearCounts(year=year, label=period.label, total=total, held=held)
 
 
 def load_registration_states(session: Session, event_id: int) -> list[RegistrationState]:
@@ -219,10 +217,13 @@ def find_member_organisation_id(session: Session, name: str) -> int | None:
 def search_participants(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
     """Search the directory for persons whose name or organisation contains every word of the text.
 
-    Results are sorted by name and followed by matching member organisations that have no contact.
+    Persons are sorted by name and followed by matching member organisations that have no contact. Matches at the start
+    of a word come before all others.
     """
-    persons = _search_persons(session, text, limit)
-    return (*persons, *_search_contactless_organisations(session, text, limit - len(persons)))
+    choices = (*_search_persons(session, text, _MAX_RANKED), *_search_contactless_organisations(session, text, limit))
+    return tuple(
+        sorted(choices, key=lambda choice: not starts_name_words(text, choice.name, choice.organisation_name))[:limit]
+    )
 
 
 def fuzzy_search_participants(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
@@ -374,7 +375,8 @@ _VENUE_HISTORY = timedelta(days=3 * 365)
 def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
     """Load all event kinds, offered or not: custom ones by name, then the built-in ones.
 
-    « Commission » is left out while that feature is off, unless an event has this kind.
+    A built-in kind that no event has is left out if it does not suit the members, and so is « Commission » while that
+    feature is off.
     """
     used = select(Event.kind, Event.kind_id, func.count()).group_by(Event.kind, Event.kind_id)
     counts = {build_kind_key(kind, kind_id): count for kind, kind_id, count in session.execute(used)}
@@ -383,12 +385,16 @@ def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
     custom = sorted(
         (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
     )
-    has_commissions = (
-        "volunteering" in load_enabled_features(session) or build_kind_key(EventKind.COMMISSION, None) in counts
-    )
+    member_kind, has_commissions = load_member_kind(session), "volunteering" in load_enabled_features(session)
+    built_in = [
+        kind
+        for kind in EventKind
+        if build_kind_key(kind, None) in counts
+        or (has_commissions if kind is EventKind.COMMISSION else is_kind_suited(kind, member_kind))
+    ]
     entries: list[tuple[EventKind, int | None, CustomEventKind | None]] = [
         *((DEFAULT_KIND_BY_GROUP[record.family], record.id, record) for record in custom),
-        *((kind, None, renamed.get(kind)) for kind in EventKind if has_commissions or kind is not EventKind.COMMISSION),
+        *((kind, None, renamed.get(kind)) for kind in built_in),
     ]
     return tuple(
         EventKindRow(

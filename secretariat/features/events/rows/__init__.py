@@ -211,6 +211,29 @@ class ParticipantSuggestion:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceListRow:
+    """Hold a line of an event's tick list: a registration, or else a member or a guest who has none."""
+
+    name: str
+    sort_key: str = ""
+    registration_id: int | None = None
+    person_id: int | None = None
+    organisation_id: int | None = None
+    organisation_name: str = ""
+    email: str = ""
+    is_member: bool = False
+    is_present: bool = False
+
+    @property
+    def id(self) -> tuple[object, ...]:
+        return self.registration_id, self.person_id, self.organisation_id, self.name
+
+    @property
+    def search_key(self) -> str:
+        return search_key(self.name, self.organisation_name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class EventCardHolder:
     """Identify the holder of a card or member number, with its possible attendees and existing registrations."""
 
@@ -257,9 +280,10 @@ class AttendeeCount:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearCounts:
-    """Count a calendar year's events: ``total`` held or planned, of which ``held`` are over."""
+    """Count an association year's events: ``total`` held or planned, of which ``held`` are over."""
 
     year: int
+    label: str
     total: int
     held: int
 

@@ -9,9 +9,16 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.member_kind import MemberKind
 
 
 class EventKind(TextChoices):
+    REHEARSAL = "rehearsal", N_("Rehearsal or practice")
+    PERFORMANCE = "performance", N_("Concert or show")
+    COMPETITION = "competition", N_("Competition")
+    COURSE = "course", N_("Short course")
+    OUTING = "outing", N_("Outing")
+    PARTY = "party", N_("Meal or party")
     BREAKFAST = "breakfast", N_("Breakfast")
     AFTERWORK = "afterwork", N_("After-work")
     CONFERENCE = "conference", N_("Conference")
@@ -87,7 +94,19 @@ EXPECTED = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
 NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
 TAKES_REGISTRATIONS = frozenset({EventState.DRAFT, EventState.OPEN, EventState.POSTPONED})
 
+CLUB_KINDS = frozenset(
+    {
+        EventKind.REHEARSAL,
+        EventKind.PERFORMANCE,
+        EventKind.COMPETITION,
+        EventKind.COURSE,
+        EventKind.OUTING,
+        EventKind.PARTY,
+    }
+)
 _GROUPS = {
+    EventKind.REHEARSAL: EventGroup.CLUB,
+    EventKind.COURSE: EventGroup.TRAINING,
     EventKind.TRAINING: EventGroup.TRAINING,
     EventKind.WORKSHOP: EventGroup.TRAINING,
     EventKind.CLUB: EventGroup.CLUB,
@@ -106,6 +125,13 @@ _STATUS_BY_STATE = {
 def get_event_group(kind: EventKind) -> EventGroup:
     """Return the family of an event kind, ``GATHERING`` by default."""
     return _GROUPS.get(kind, EventGroup.GATHERING)
+
+
+def is_kind_suited(kind: EventKind, member_kind: MemberKind) -> bool:
+    """Return whether a built-in event kind is proposed to an association with such members."""
+    if kind is EventKind.OTHER:
+        return True
+    return member_kind.has_persons if kind in CLUB_KINDS else member_kind.has_organisations
 
 
 def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
@@ -168,6 +194,12 @@ DEFAULT_KIND_BY_GROUP = {
 }
 _CUSTOM_PREFIX = "own-"
 PLURALS = {
+    EventKind.REHEARSAL: N_("Rehearsals and practices"),
+    EventKind.PERFORMANCE: N_("Concerts and shows"),
+    EventKind.COMPETITION: N_("Competitions"),
+    EventKind.COURSE: N_("Short courses"),
+    EventKind.OUTING: N_("Outings"),
+    EventKind.PARTY: N_("Meals and parties"),
     EventKind.BREAKFAST: N_("Breakfasts"),
     EventKind.AFTERWORK: N_("After-works"),
     EventKind.CONFERENCE: N_("Conferences"),

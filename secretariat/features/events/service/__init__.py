@@ -187,8 +187,10 @@ class EventsService(EventKindActions, RegistrationActions):
             return queries.load_committee_events(unit.session, body_id, now=self._store.clock.now())
 
     def year_rows(self, year: int) -> tuple[EventRow, ...]:
-        """Return the events of a calendar year, including draft, postponed and cancelled ones."""
-        return self.rows(date(year, 1, 1), date(year, 12, 31))
+        """Return the events of the association year that begins in ``year``, whatever their state."""
+        with self._store.read() as unit:
+            period = association_queries.load_year_starting_in(unit.session, year)
+        return self.rows(period.starts_on, period.ends_on)
 
     def detail(self, event_id: int) -> EventDetail:
         """Return an event with its prices and registrations. Raises ``NotFoundError``."""
@@ -196,7 +198,7 @@ class EventsService(EventKindActions, RegistrationActions):
             return queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
 
     def counts(self, year: int) -> YearCounts:
-        """Count the events held or planned in a year, excluding drafts and cancellations (domain 10.3)."""
+        """Count the events held or planned in the association year that begins in ``year`` (domain 10.3)."""
         with self._store.read() as unit:
             return queries.count_year_events(unit.session, year, now=self._store.clock.now())
 

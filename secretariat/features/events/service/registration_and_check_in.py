@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -17,6 +17,7 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.events import queries
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
+from secretariat.features.events.queries.attendance_list import load_attendance_list
 from secretariat.features.events.queries.half_days import (
     find_checkin_half_day,
     load_half_day_attendances,
@@ -29,6 +30,7 @@ from secretariat.features.events.queries.tickets import (
     load_registration_price_category,
 )
 from secretariat.features.events.rows import (
+    AttendanceListRow,
     EventCheckInResult,
     HalfDaysDetail,
     PromotedParticipant,
@@ -36,6 +38,7 @@ from secretariat.features.events.rows import (
     RegistrationRow,
 )
 from secretariat.features.events.rules import (
+    CHARGED_STATES,
     TAKES_REGISTRATIONS,
     EventState,
     RegistrationState,
@@ -219,6 +222,43 @@ class RegistrationActions(BaseService):
                 row.state = RegistrationState.REGISTERED
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
+    def attendance_list(self, event_id: int) -> tuple[AttendanceListRow, ...]:
+        """Return the members and the registered people to tick at an event. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return load_attendance_list(unit.session, unit.get(Event, event_id))
+
+    def save_attendance(
+        self, event_id: int, changes: Sequence[AttendanceListRow], *, charges_price: bool = False
+    ) -> None:
+        """Record as one action who came to an event, from the lines of its tick list whose ``is_present`` changed.
+
+        Nobody needs a registration. People who had no place owe nothing, unless ``charges_price``. Raises ``UserError``
+        for an event that is cancelled or still to come.
+        """
+        with self._store.write("") as unit:
+            event = lock_event(unit, event_id)
+            unit.label(N_("Attendance at “{title}” noted"), title=event.title)
+            _check_not_cancelled(event)
+            zone = ZoneInfo(event.time_zone)
+            if event.starts_at.astimezone(zone).date() > unit.now.astimezone(zone).date():
+                raise UserError(N_("Attendance can be ticked from the day of the event."))
+            # Read again, and cancelled ones first: a colleague may have registered somebody since the list was opened.
+            registrations = sorted(
+                queries.load_registration_rows(unit.session, event_id),
+                key=lambda row: row.state is not RegistrationState.CANCELLED,
+            )
+            by_id = {row.id: row for row in registrations}
+            by_person = {row.person_id or (row.organisation_id, name_key(row.name)): row for row in registrations}
+            half_day = start_half_day_check_in(unit, event)
+            for line in changes:
+                known = by_id.get(line.registration_id or 0) or by_person.get(
+                    line.person_id or (line.organisation_id, name_key(line.name))
+                )
+                if line.is_present != (known is not None and known.state is RegistrationState.PRESENT):
+                    row = _apply_tick(unit, event, line, known, charges_price=charges_price)
+                    if half_day and line.is_present:
+                        half_day.mark_present(row)
+
     def cancel_registration(self, registration_id: int, version: int | None = None) -> RegistrationResult:
         """Withdraw a registration; the first person waiting takes the place."""
         with self._store.write(N_("Registration of {name} withdrawn")) as unit:
@@ -262,6 +302,29 @@ class RegistrationActions(BaseService):
             ):
                 row.state = state
             return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+
+def _apply_tick(
+    unit: WriteUnit, event: Event, line: AttendanceListRow, known: RegistrationRow | None, *, charges_price: bool
+) -> Registration:
+    """Mark a person as present or no longer so; ``known`` is the person's registration, if any."""
+    if known is None:
+        row = _build_registration(unit, event, copy_fields(RegisterParticipant, line, event_id=event.id, note=""))
+    else:
+        row = unit.get(Registration, known.id)
+    if not line.is_present:
+        row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.REGISTERED
+        row.arrived_at = None
+        return row
+    if known is None or known.state is RegistrationState.CANCELLED:
+        row.is_walk_in = True
+    if known is None or known.state not in CHARGED_STATES:
+        if not charges_price:
+            row.price = min(row.price, known.paid) if known else ZERO
+        elif known and not row.price:
+            row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+    row.state = RegistrationState.PRESENT
+    return unit.add(row)
 
 
 def promote_waiting(unit: WriteUnit, event: Event) -> tuple[PromotedParticipant, ...]:

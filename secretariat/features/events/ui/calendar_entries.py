@@ -73,13 +73,14 @@ class YearCalendar:
     """Hold a year's calendar entries in time order, its counts and the choices of the event form.
 
     ``seasons`` are the association's years that hold its first and its last day; the entries cover them too.
+    ``counts`` are theirs, by the year in which they begin.
     """
 
     year: int
     seasons: tuple[MembershipPeriod, MembershipPeriod]
     slots: Mapping[int, EventSlot]
     entries: tuple[EventCalendarEntry, ...]
-    counts: YearCounts
+    counts: Mapping[int, YearCounts]
     defaults: EventDefaults
     kinds: tuple[EventKindRow, ...]
     rooms: tuple[VenueRow, ...]
@@ -98,10 +99,6 @@ class YearCalendar:
         """Return the entries that overlap these days, both included."""
         return [entry for entry in self.entries if entry.starts_at.date() <= last and entry.last_on >= first]
 
-    def get_year_entries(self, year: int) -> list[EventCalendarEntry]:
-        """Return the entries that start or end in ``year``."""
-        return [entry for entry in self.entries if year in (entry.starts_at.year, entry.last_on.year)]
-
 
 def load_year_calendar(app: Application, year: int) -> YearCalendar:
     """Load a year of events and meetings; runs outside the UI thread."""
@@ -118,7 +115,7 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
         seasons=seasons,
         slots=app.events.load_slots(),
         entries=entries,
-        counts=app.events.counts(year),
+        counts={year: app.events.counts(year) for year in {season.year for season in seasons}},
         defaults=defaults,
         kinds=app.events.kinds(),
         rooms=app.events.venues(),

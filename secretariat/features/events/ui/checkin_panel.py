@@ -14,6 +14,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
+from secretariat.core.text_normalization import starts_name_words
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
@@ -25,6 +26,7 @@ from secretariat.features.events.ui.checkin_widgets import (
     CheckInResultBanner,
     CheckInSuggestions,
     ScanField,
+    TypingSuggestions,
     build_participant_menu,
 )
 from secretariat.features.events.ui.event_and_participant_columns import build_participant_columns, sort_participants
@@ -34,12 +36,14 @@ from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 REFOCUS_DELAY_MS = 5_000
+_MIN_SUGGESTED_LETTERS = 2
 
 
 class EventCheckInPanel(QWidget):
@@ -61,10 +65,14 @@ class EventCheckInPanel(QWidget):
         self.participant_actions = ParticipantActions(context, self)
         self.controller = EventCheckInController(context, self.result, self.participant_actions)
         self._suggestions = CheckInSuggestions(self, self.field)
+        self.typing_suggestions = TypingSuggestions()
+        self._directory_query = LiveQuery(self, context)
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
         self.tools = [build(context) for build in CHECK_IN_TOOLS.enabled(context.features)]
         self._heading = row((self.title, 1), self.status_label, spacing=0)
-        box.add(row((self._heading, 1), *self.tools), self.field, self.namesake_hint, self.result)
+        box.add(
+            row((self._heading, 1), *self.tools), self.field, self.typing_suggestions, self.namesake_hint, self.result
+        )
         self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
         self.people = RowTableView(self.model, row_height=44, lead=12, name=_("People"))
         self.people.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
@@ -87,6 +95,7 @@ class EventCheckInPanel(QWidget):
         self.people.installEventFilter(self)
         self._suggestions.arrived.connect(self._check_in)
         self._suggestions.person_chosen.connect(self._add_person)
+        self.typing_suggestions.chosen.connect(self._add_person)
         self._suggestions.guest_named.connect(self._add_guest)
         for tool in self.tools:
             tool.returned.connect(self.field.setFocus)
@@ -114,7 +123,11 @@ class EventCheckInPanel(QWidget):
             _("Scan the badge or type a name") if is_check_in else _("Type a name to register")
         )
         self.field.setAccessibleName(_("Check in: badge or name") if is_check_in else _("Register: name"))
-        self.field.setToolTip(_("Somebody unknown: “Name, organisation”, then Enter."))
+        if self._context.member_kind.has_organisations:
+            self.field.setToolTip(_("Somebody unknown: “Name, organisation”, then Enter."))
+        elif is_check_in:
+            self.title.setText(_("Attendance"))
+            self.field.setPlaceholderText(_("Type a name to add one person"))
         self.field.setEnabled(detail.row.state is not EventState.CANCELLED)
         self.status_label.setText(self._format_status(detail))
         self.status_label.setVisible(bool(self.status_label.text()))
@@ -122,8 +135,21 @@ class EventCheckInPanel(QWidget):
             tool.set_event(detail.row)
         directions, is_alone = QBoxLayout.Direction, all(tool.isHidden() for tool in self.tools)
         self._heading.setDirection(directions.LeftToRight if is_alone else directions.TopToBottom)
-        self.model.replace(sort_participants(detail.registrations, is_over=self._is_over()))
+        self._rank_people()
         self._show_people()
+
+    def _rank_people(self) -> None:
+        """List the participants, starting with those who have a name that begins with the typed text."""
+        if self._detail is not None:
+            people = sort_participants(self._detail.registrations, is_over=self._is_over())
+            self.model.replace(sorted(people, key=lambda person: not self._is_best_match(person)))
+
+    def _is_best_match(self, person: RegistrationRow | ParticipantSuggestion) -> bool:
+        return starts_name_words(self.field.text().split(",")[0], person.name, person.organisation_name)
+
+    def _find_registration(self, choice: ParticipantSuggestion) -> RegistrationRow | None:
+        people = (person for person in self.model.rows if person.state is not RegistrationState.CANCELLED)
+        return next((person for person in people if choice.person_id and person.person_id == choice.person_id), None)
 
     def _show_people(self) -> None:
         """Show the participants that match the typed text, or a message if there are none."""
@@ -137,6 +163,8 @@ class EventCheckInPanel(QWidget):
         if self.can_import:
             hint = _("Paste a list or an e-mail in the field, or drop the file of HelloAsso or Eventbrite here.")
             message = f"{message}\n{hint}"
+        if self.is_check_in and not self._context.member_kind.has_organisations:
+            message = _("Nobody is ticked as present yet.")
         if self.model.rows:
             message = _("Nobody of this name is registered. Enter: add them.")
         near = find_similar_names(self.field.text(), (row.name for row in self.model.rows)) if not has_any else ()
@@ -192,8 +220,20 @@ class EventCheckInPanel(QWidget):
 
     def _filter(self, text: str) -> None:
         is_name = not is_scanned_code(text) and not is_participant_list(text)
-        self.model.set_search(text.split(",")[0] if is_name else "")
+        name = text.split(",")[0].strip() if is_name else ""
+        self._rank_people()
+        self.model.set_search(name)
         self._show_people()
+        if sum(map(str.isalpha, name)) >= _MIN_SUGGESTED_LETTERS:
+            self._directory_query.set_query(lambda app: app.events.search_people(name), self._suggest_while_typing)
+        else:
+            self._directory_query.clear()
+            self._suggest_while_typing(())
+
+    def _suggest_while_typing(self, choices: Sequence[ParticipantSuggestion]) -> None:
+        self.typing_suggestions.show_people(
+            [choice for choice in choices if not choice.is_near and self._find_registration(choice) is None]
+        )
 
     def _on_return_pressed(self) -> None:
         text = self.field.text().strip()
@@ -209,13 +249,17 @@ class EventCheckInPanel(QWidget):
             self.open_import(text)
             return
         self.field.selectAll()  # the next name may come before the answer
-        matches = list(self.model.shown_rows())
-        if self.is_check_in and len(matches) == 1:
-            self._check_in(matches[0])
-        elif self.is_check_in and matches:
-            self._suggestions.choose_among(matches)
+        matches = list(filter(self._is_best_match, self.model.shown_rows()))
+        if self.is_check_in and matches:
+            self._check_in_one_of(matches)
         else:
             self._search(text)
+
+    def _check_in_one_of(self, matches: Sequence[RegistrationRow]) -> None:
+        if len(matches) == 1:
+            self._check_in(matches[0])
+        else:
+            self._suggestions.choose_among(matches)
 
     def _on_identified(self, bearer: EventCardHolder) -> None:
         """Handle an identified card without a popup, because the next scan may have started."""
@@ -271,6 +315,10 @@ class EventCheckInPanel(QWidget):
         if choices is None:
             self._consume_input()
             self.open_import(self._typed)
+            return
+        matches = self.model.shown_rows()
+        if self.is_check_in and matches and not any(map(self._is_best_match, (*matches, *choices))):
+            self._check_in_one_of(matches)  # no name begins so: the middle of a registered name will do
         else:
             self._suggestions.show_suggestions(self._typed, choices)
 
@@ -282,6 +330,9 @@ class EventCheckInPanel(QWidget):
 
     def _add_person(self, choice: ParticipantSuggestion) -> None:
         assert self._detail is not None
+        if self.is_check_in and (registration := self._find_registration(choice)):
+            self._check_in(registration)
+            return
         self._consume_input()
         self.controller.add(
             RegisterParticipant(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
@@ -227,6 +228,40 @@ class CheckInSuggestions(QObject):
             self._field.end(False)
         QApplication.sendEvent(self._field, event)
         return True
+
+
+class TypingSuggestions(QWidget):
+    """Offer the first matching people while a name is typed; ``chosen`` carries the one clicked.
+
+    They are links and not a popup, which would take the keys of a barcode scanner.
+    """
+
+    chosen = Signal(object)
+    _MAX_PEOPLE = 3
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._people: Sequence[ParticipantSuggestion] = ()
+        self.links = [
+            button("", "link", icon="plus", compact=True, on=partial(self._choose, index))
+            for index in range(self._MAX_PEOPLE)
+        ]
+        for link in self.links:
+            link.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # Enter in the field offers the same people
+            link.setMinimumWidth(1)  # a long name must not widen the panel
+        self.setLayout(column(*(row(link, None) for link in self.links), spacing=0))
+        self.hide()
+
+    def show_people(self, people: Sequence[ParticipantSuggestion]) -> None:
+        """Show the first people, or hide the widget if there are none."""
+        self._people = people
+        for index, link in enumerate(self.links):
+            link.setText(_format_name(people[index]) if index < len(people) else "")
+            link.setVisible(index < len(people))
+        self.setVisible(bool(people))
+
+    def _choose(self, index: int) -> None:
+        self.chosen.emit(self._people[index])
 
 
 def _format_name(person: RegistrationRow | ParticipantSuggestion) -> str:

@@ -11,11 +11,12 @@ from PySide6.QtWidgets import QLabel, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
-from secretariat.features.events.rules import EventKind, EventStatus, RegistrationState
+from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
+from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
@@ -44,6 +45,26 @@ def open_badges(parent: QWidget, context: UiContext, detail: EventDetail | None)
         BadgesDialog(parent, context, detail).begin()
 
 
+def can_tick_attendance(context: UiContext, event: EventRow) -> bool:
+    """Return whether attendance can be ticked: from the day of an event that was not called off."""
+    is_called_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
+    return event.starts_on <= context.today() and not is_called_off and not context.opened.store.is_read_only
+
+
+def open_attendance(parent: QWidget, context: UiContext, detail: EventDetail | None) -> None:
+    """Load the members, then open the dialog in which those who came to an event are ticked."""
+    from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
+
+    if detail is not None:
+        events = context.opened.events
+        act(
+            context,
+            lambda _progress: events.attendance_list(detail.row.id),
+            on_done=lambda people: EventAttendanceDialog(parent, context, detail, people).open(),
+            owner=parent,
+        )
+
+
 def open_half_days(widget: QWidget, detail: EventDetail | None) -> None:
     """Open an event's half-day attendance dialog over the page that contains ``widget``."""
     from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
@@ -69,6 +90,7 @@ class EventPanel(SidePanel):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(WIDTH, parent=parent)
         self._context = context
+        self._is_club = not context.member_kind.has_organisations
         self.detail: EventDetail | None = None
         self._kind = Pill()
         self._state = Pill()
@@ -127,7 +149,15 @@ class EventPanel(SidePanel):
         counts = Panel("surface", margins=(16, 8, 16, 12), spacing=8)
         counts.add(figures, self._bar)
         rule = divider_line()
-        self.body.add(identity, rule, counts)
+        self.tick = button(
+            _("Tick who was present…"),
+            "primary",
+            icon="check",
+            on=lambda: open_attendance(self, self._context, self.detail),
+        )
+        self._tick_row = wrap_layout(row((self.tick, 1), margins=(16, 0, 16, 10)))
+        self._tick_row.hide()
+        self.body.add(identity, self._tick_row, rule, counts)
         self._folding = (facts, rule, counts)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -170,7 +200,8 @@ class EventPanel(SidePanel):
         people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people))
         self.half_days.setVisible(event.kind is EventKind.TRAINING)
-        self.badges.setVisible(self.half_days.isHidden())  # the menu has both
+        self.badges.setVisible(self.half_days.isHidden() and not self._is_club)  # the menu has both
+        self._tick_row.setVisible(self._is_club and can_tick_attendance(self._context, event))
         self.check_in.set_detail(detail)
 
     def is_event_outside_month(self, event_id: int | None, day: date) -> bool:
@@ -204,6 +235,11 @@ class EventPanel(SidePanel):
             figure, caption_label = self._figures[name]
             figure.setText(str(count))
             caption_label.setText(caption)
+            # A club mostly takes no registrations: it sees only the counts that say something.
+            is_telling = count > counts.present if name == "registered" else bool(count)
+            is_main = name == ("present" if is_over or counts.present else "registered")
+            for widget in (figure, caption_label):
+                widget.setVisible(not self._is_club or is_telling or is_main)
             descriptions.append(f"{count} {caption}")
         self._summary.setText(
             " · ".join(f"{count} {caption}" for _name, count, caption in figures if count) or descriptions[0]
@@ -219,7 +255,7 @@ class EventPanel(SidePanel):
         else:
             total, parts = event.capacity or 0, [BarPart(value=counts.taken, token="accent", text=figures[2][2])]
         self._bar.set_parts(parts, total=max(total, counts.taken, 1), sentence=", ".join(descriptions))
-        self._bar.setVisible(bool(total))
+        self._bar.setVisible(bool(total) and not (self._is_club and total == counts.present))
 
     def _open_more(self) -> None:
         self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 2)))

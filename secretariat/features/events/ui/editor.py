@@ -296,6 +296,7 @@ class EventEditor(RecordEditor):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._detail: EventDetail | None = None
         self._kinds: dict[str, EventKindRow] = {}
+        self._is_club = not context.member_kind.has_organisations
         self._form = EventForm(has_groups=bool(EVENT_ORGANISERS.enabled(context.features)))
         kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
         # keyboard users reach the same page through the settings
@@ -361,7 +362,10 @@ class EventEditor(RecordEditor):
         self._form.saved_start_date = None if self._detail is None else self._detail.row.starts_on
         self._form.set_defaults(agenda.defaults)
         self.set_choices(agenda)
-        self._form.is_draft.setVisible(is_new)
+        is_online = values["mode"] is not EventMode.ON_SITE or bool(values["link"])
+        for key in ("mode", "link"):
+            self._form.fields[key].setVisible(is_online or not self._is_club)
+        self._form.is_draft.setVisible(is_new and not self._is_club)
         self._form.is_draft.setChecked(False)
         self.record.setText(_("Create the event") if is_new else _("Record"))
         self.begin(values, title=title, draft_name=draft_name)

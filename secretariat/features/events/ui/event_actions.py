@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
+from pathlib import Path
 
 from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QMenu, QWidget
@@ -13,8 +14,13 @@ from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.commands import PostponeEvent
 from secretariat.features.events.rows import EventDetail
-from secretariat.features.events.rules import EventGroup, EventState, EventStatus
-from secretariat.features.events.ui.detail_panel import open_badges, open_half_days
+from secretariat.features.events.rules import CLUB_KINDS, EventGroup, EventState, EventStatus
+from secretariat.features.events.ui.detail_panel import (
+    can_tick_attendance,
+    open_attendance,
+    open_badges,
+    open_half_days,
+)
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
@@ -76,10 +82,12 @@ class EventActions(QObject):
         if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
             add_action(_("Postpone without a date"), "pause", lambda: self._postpone(detail))
         menu.addSeparator()
+        if can_tick_attendance(self._context, event):
+            add_action(_("Tick who was present…"), "check", lambda: open_attendance(self._page, self._context, detail))
         for entry in self.participant_actions.iter_event_actions(detail):
             add_action(*entry)
         add_action(_("Badges…"), "card", lambda: open_badges(self._page, self._context, detail))
-        if event.group is EventGroup.TRAINING or event.starts_on != event.ends_on:
+        if event.kind not in CLUB_KINDS and (event.group is EventGroup.TRAINING or event.starts_on != event.ends_on):
             add_action(_("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail))
         for tool in self._page.findChildren(CheckInTool):
             for entry in tool.list_menu_entries():
@@ -131,11 +139,16 @@ class EventActions(QObject):
 
     def export(self, shown: ExportableList, day: date) -> None:
         """Export the displayed list as a table, or the year as a calendar, by the chosen file extension."""
-        first, last, events = date(day.year, 1, 1), date(day.year, 12, 31), self._app.events
+        app = self._app
+
+        def write_calendar(target: Path) -> int:
+            period = app.association.period(day)
+            return app.events.export_calendar(target, period.starts_on, period.ends_on)
+
         year = ExtraExportFormat(
             name=_("Calendar of the year"),
             pattern="*.ics",
-            write=lambda target: events.export_calendar(target, first, last),
+            write=write_calendar,
         )
         export_list_to_file(self._context, self._page, shown, year)
 

@@ -47,8 +47,8 @@ _REGISTERED = (
 )
 
 
-def build_event_columns() -> tuple[TableColumn, ...]:
-    """Build the columns of the event table: date, title, venue, kind, counts and state."""
+def build_event_columns(*, has_families: bool = True) -> tuple[TableColumn, ...]:
+    """Build the columns of the event table: date, title, venue, family or else kind, counts and state."""
     return (
         TableColumn(
             key="date",
@@ -79,17 +79,18 @@ def build_event_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="group",
             title=lambda: pgettext("event", "Kind"),
-            text=lambda row: event_text.format_group_label(row.group),
+            text=lambda row: event_text.format_group_label(row.group) if has_families else row.kind,
             written=_KIND,
             kind="pill",
             tone=lambda row: row.tone,
-            width=112,
+            width=112 if has_families else 200,
         ),
         TableColumn(
             key="registered",
             title=lambda: pgettext("events", "Registered"),
             value=_parse_registered_count,
             written=_REGISTERED,
+            is_hidden=not has_families,
             kind="number",
             width=80,
         ),

@@ -32,9 +32,14 @@ class EventsSection(SettingsSection):
             context.drafts, "event_kind", partial(EventKindCard, self), empty=_("None yet."), spacing=8
         )
         self.add_kind = button(_("Add a kind"), icon="plus", on=self.kinds.add)
+        hint = _("Name them as you do. The family gives the colour and the filter.")
         self.body.add(
             row(label(_("Kinds of event"), "sub"), None, self.add_kind),
-            label(_("Name them as you do. The family gives the colour and the filter."), "muted", wrap=True),
+            label(
+                hint if context.member_kind.has_organisations else _("Rename them, or untick those you do not use."),
+                "muted",
+                wrap=True,
+            ),
             self.kinds,
             None,
         )
@@ -58,7 +63,9 @@ class EventKindCard(RecordEditCard):
         family = ComboField([(key, text) for key, text in event_text.list_legend_items() if key != event_text.ASSEMBLY])
         family.set_value(record.family if record else EventGroup.GATHERING)
         family.setEnabled(is_custom)
-        self.form.add("family", _("Family"), family, 4)
+        family_field = self.form.add("family", _("Family"), family, 4)
+        if not section.context.member_kind.has_organisations:
+            family_field.hide()
         self.is_offered = QCheckBox(_("offered"))
         self.is_offered.setChecked(record is None or record.is_offered)
         used = record.used_count if record else 0

@@ -416,13 +416,15 @@ _OPTIONAL_COLUMNS = {"place", "registered", "present"}
 class MonthWithLegend(Panel):
     """Show the month above its colour legend; the hint is hidden when it does not fit."""
 
-    def __init__(self, month: MonthView, parent: QWidget | None = None) -> None:
+    def __init__(self, month: MonthView, parent: QWidget | None = None, *, has_families: bool) -> None:
         super().__init__("window", margins=(16, 12, 16, 10), spacing=8, parent=parent)
         self._legend = Legend(
             [BarPart(value=1, token=_get_colour_token(key), text=text) for key, text in event_text.list_legend_items()]
         )
         self._hint = label(_("Double click or Enter on a day: create"), "small")
         self.add((month, 1), row(self._legend, None, self._hint))
+        if not has_families:
+            self._legend.hide()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Show the hint only if it fits beside the legend."""
@@ -442,14 +444,20 @@ class EventViewSwitcher(QStackedWidget):
     search_left = Signal()
     near_chosen = Signal(str)
 
-    def __init__(self, month: MonthView, group: GroupFunction, parent: QWidget | None = None) -> None:
+    def __init__(
+        self, month: MonthView, group: GroupFunction, parent: QWidget | None = None, *, has_families: bool = True
+    ) -> None:
         super().__init__(parent)
         self.month = month
-        self.model = RowTableModel(build_event_columns(), group=group)
+        self.model = RowTableModel(build_event_columns(has_families=has_families), group=group)
         self.list = RowTableView(self.model, row_height=46, name=_("Events"), several=True)
         self._hidden_columns: set[str] = set()
         self._empty = EmptyState("calendar", "")
-        for view in (MonthWithLegend(month), self.list, make_centred_panel(self._empty, "window")):
+        for view in (
+            MonthWithLegend(month, has_families=has_families),
+            self.list,
+            make_centred_panel(self._empty, "window"),
+        ):
             self.addWidget(view)
 
     @property

@@ -32,7 +32,6 @@ from secretariat.features.events.ui.calendar_entries import (
 from secretariat.features.events.ui.detail_panel import EventPanel
 from secretariat.features.events.ui.editor import EventEditor, open_duplicate_dialog
 from secretariat.features.events.ui.event_actions import EventActions
-from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
 from secretariat.features.events.ui.month_view import EventViewSwitcher, MonthView
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
@@ -62,13 +61,17 @@ class EventsPage(Page, ScanHandler):
         self._should_focus_check_in = False
         self._registration_to_focus: int | None = None
         self.month = MonthView(self.context.today())
-        self.views = EventViewSwitcher(self.month, lambda entry: get_entry_heading(entry, self._today))
+        # A club has few kinds of event, so their families would only be in its way.
+        has_families = context.member_kind.has_organisations
+        self.views = EventViewSwitcher(
+            self.month, lambda entry: get_entry_heading(entry, self._today), has_families=has_families
+        )
         self.panel = EventPanel(context)
         self._detail_query = LiveQuery(self, context)
         self._right = make_stack(self.panel)
         self._split = ListPanelSplitter(self.views, self._right)
         self.subtab = _CALENDAR
-        self.bar = EventsBar()
+        self.bar = EventsBar(has_families=has_families)
         self.list, self.model = self.views.list, self.views.model
         self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)
@@ -178,7 +181,7 @@ class EventsPage(Page, ScanHandler):
         """Return the displayed list for export; in month view, the month's entries with all columns."""
         title = _("Events {month}", month=self.bar.month.text())
         if self.views.shows_month:
-            return ExportableList(title=title, columns=build_event_columns(), rows=self._get_filtered_entries())
+            return ExportableList(title=title, columns=self.model.columns, rows=self._get_filtered_entries())
         return replace(build_exportable_list(self.list), title=title)
 
     def export_rows(self) -> None:
@@ -225,7 +228,6 @@ class EventsPage(Page, ScanHandler):
         is_first = self._loaded is None
         self._loaded = loaded
         self.month.set_today(loaded.defaults.today)
-        self.bar.set_year(loaded.counts)
         if "editor" in vars(self):
             self.editor.set_choices(loaded)
         if is_first:
@@ -252,10 +254,10 @@ class EventsPage(Page, ScanHandler):
         if self._loaded is None:
             return []
         day = self.month.day
-        if self.bar.shows_season:
+        if self.bar.shows_season or self.bar.is_searching:
             season = self._loaded.get_season(day)
             return self._loaded.get_entries_between(season.starts_on, season.ends_on)
-        return self._loaded.get_year_entries(day.year) if self.bar.is_searching else self._loaded.get_month_entries(day)
+        return self._loaded.get_month_entries(day)
 
     def _show_entries(self) -> None:
         if self._loaded is None:
@@ -267,7 +269,9 @@ class EventsPage(Page, ScanHandler):
             for key, _label in event_text.list_group_filters()
         }
         self.bar.set_counts({ALL_GROUPS: len(view), **counts})
-        self.bar.set_period(self.month.day, self._loaded.get_season(self.month.day))
+        season = self._loaded.get_season(self.month.day)
+        self.bar.set_year(self._loaded.counts[season.year])
+        self.bar.set_period(self.month.day, season)
         self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
         self.model.replace(self._get_filtered_entries())
         self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")

@@ -37,7 +37,7 @@ def _build_question_column(question: str) -> TableColumn:
     return TableColumn(key=f"asked:{question}", title=lambda: question, text=partial(_get_answer, question), width=160)
 
 
-def build_participant_list(detail: EventDetail) -> ExportableList:
+def build_participant_list(detail: EventDetail, *, has_organisations: bool = True) -> ExportableList:
     """Build the re-importable table of participants, with prices, payments and form answers."""
     form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
     is_over = detail.row.status is EventStatus.HELD
@@ -48,7 +48,7 @@ def build_participant_list(detail: EventDetail) -> ExportableList:
     )
     columns = (
         TableColumn(key="name", title=lambda: _("Name")),
-        TableColumn(key="organisation_name", title=lambda: _("Organisation")),
+        *([TableColumn(key="organisation_name", title=lambda: _("Organisation"))] if has_organisations else []),
         TableColumn(key="member_number", title=lambda: _("Member number")),
         TableColumn(key="email", title=lambda: _("E-mail")),
         TableColumn(key="price", title=lambda: _("Price to pay"), value=lambda row: row.price),
@@ -203,7 +203,8 @@ class ParticipantActions(QObject):
     def _export(self, detail: EventDetail) -> None:
         from secretariat.ui.list_export import export_list_to_file
 
-        export_list_to_file(self._context, self._owner, build_participant_list(detail))
+        people = build_participant_list(detail, has_organisations=self._context.member_kind.has_organisations)
+        export_list_to_file(self._context, self._owner, people)
 
     def _print_for_caterer(self, detail: EventDetail) -> None:
         from secretariat.ui.list_export import preview_list_print

@@ -50,7 +50,7 @@ _FRAME_HEIGHT, _LINE_HEIGHT = 190, 66
 class _RegistrationForm:
     """Edit a registration; the price follows the tariff and options until the user types one."""
 
-    def __init__(self, detail: EventDetail, row: RegistrationRow) -> None:
+    def __init__(self, detail: EventDetail, row: RegistrationRow, *, has_organisations: bool) -> None:
         self._row, self._prices, self._answers = row, detail.prices, dict(row.options)
         self._is_price_typed = False
         self._questions = list_form_questions(
@@ -59,7 +59,10 @@ class _RegistrationForm:
         self.values = {key: getattr(row, key) for key in EditRegistration.__dataclass_fields__ if hasattr(row, key)}
         form = self.form = FormWidget()
         form.add("name", _("Name"), QLineEdit(), 6, required=True)
-        form.add("organisation_name", _("Organisation"), QLineEdit(), 6)
+        if has_organisations:
+            form.add("organisation_name", _("Organisation"), QLineEdit(), 6)
+        else:
+            del self.values["organisation_name"]
         if row.person_id is not None:
             reasons = (
                 (None, _("To choose")),
@@ -118,7 +121,7 @@ class _RegistrationForm:
             return
         base_price: Decimal | None = row.price - prices.compute_options_price(self._answers)
         is_other = name_key(values["name"]) != name_key(row.name) and values.get("renaming") != RenameReason.MISSPELT
-        is_other |= values["organisation_name"] != row.organisation_name
+        is_other |= values.get("organisation_name", row.organisation_name) != row.organisation_name
         if values.get("tariff", "") != row.tariff:
             tariff = prices.find_tariff(values["tariff"])
             base_price = tariff.price if tariff else None
@@ -139,6 +142,7 @@ class _RegistrationForm:
     def build_command(self, values: dict[str, Any]) -> EditRegistration:
         """Build the command that edits the registration from the form's values."""
         arguments = {key: value for key, value in values.items() if not key.startswith("option_")}
+        arguments.setdefault("organisation_name", self._row.organisation_name)
         arguments["renaming"] = RenameReason(arguments["renaming"]) if arguments.get("renaming") else None
         return EditRegistration(
             registration_id=self._row.id, version=self._row.version, options=self._collect_answers(values), **arguments
@@ -154,7 +158,7 @@ class _RegistrationForm:
 
 def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
     """Open the form that edits a registration's name, tariff, options and price."""
-    editor = _RegistrationForm(detail, row)
+    editor = _RegistrationForm(detail, row, has_organisations=page.context.member_kind.has_organisations)
     dialog = FormDialog(
         page,
         editor.form,

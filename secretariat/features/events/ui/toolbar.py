@@ -34,8 +34,9 @@ class EventsBar(Toolbar):
     repeat_requested = Signal()
     searched = Signal(str)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, parent: QWidget | None = None, *, has_families: bool = True) -> None:
         super().__init__(parent)
+        self._has_families = has_families
         self._is_searching = self._shows_list = False
         self.previous = icon_button(
             "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
@@ -107,7 +108,9 @@ class EventsBar(Toolbar):
 
     def set_year(self, counts: YearCounts) -> None:
         """Show the year's event count, such as « 47 tenus sur 110 en 2027 »."""
-        self.year.setText(_("{held} held of {total} in {year}", held=counts.held, total=counts.total, year=counts.year))
+        self.year.setText(
+            _("{held} held of {total} in {year}", held=counts.held, total=counts.total, year=counts.label)
+        )
         self._fit_to_width()
 
     @property
@@ -159,6 +162,8 @@ class EventsBar(Toolbar):
         chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
         has_chips = space >= chips
         spare = space - (chips if has_chips else self.family.sizeHint().width() + 8)
+        if not self._has_families:
+            spare = space
         text = self.repeat_with_text.sizeHint().width() - self.repeat.sizeHint().width()
         has_text = spare >= text
         has_year = spare >= text + year
@@ -166,6 +171,8 @@ class EventsBar(Toolbar):
         if self._shows_list and space < self.family.sizeHint().width():
             visibility[self.today] = False
         visibility |= {self.search: self._is_searching, self.chips: has_chips, self.family: not has_chips}
+        if not self._has_families:
+            visibility |= {self.chips: False, self.family: False}
         visibility[self.year] = has_year
         visibility |= {self.repeat: not has_text, self.repeat_with_text: has_text}
         # Hide before showing, so that the bar never requests more width than the window has.

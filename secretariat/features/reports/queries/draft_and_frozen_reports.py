@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import fields, replace
-from datetime import date, datetime
+from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
@@ -13,8 +13,15 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
-from secretariat.features.association.queries import load_association, load_enabled_features, load_time_zone
+from secretariat.features.association.queries import (
+    load_association,
+    load_enabled_features,
+    load_member_kind,
+    load_time_zone,
+    load_year_starting_in,
+)
 from secretariat.features.association.rules import MeetingKind, Territory
+from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES
@@ -23,7 +30,8 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     guess_subject,
     parse_report_year,
 )
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_publication_opt_outs, load_year_span
@@ -92,7 +100,8 @@ def compute_report(
         span = load_elapsed_span(session, year, to_association_date(session, now))
     compared_year = year - 1 if compared_year is None else compared_year
     if compared_year >= year:
-        raise UserError(N_("A year is compared with an earlier one: choose one before {year}."), year=year)
+        message = N_("A year is compared with an earlier one: choose one before {year}.")
+        raise UserError(message, year=format_report_year(span.first_on))
     context = ReportContext(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))
     opted_out = load_publication_opt_outs(session)
@@ -139,7 +148,7 @@ def load_report(
 
     Raises ``NotFoundError`` for an unknown version, or ``UserError`` for an invalid year.
     """
-    version = _pick_version(load_report_versions(session, year), year, number)
+    version = _pick_version(session, load_report_versions(session, year), year, number)
     if version is not None and version.frozen_at is not None:
         return load_frozen_report(session, version)
     return compute_report(session, now, year, compared_year, version)[0]
@@ -156,14 +165,14 @@ def load_report_detail(
     assembly = find_next_report_assembly(session, today)
     year = find_reporting_year(session, today) if year is None else year
     versions = load_report_versions(session, year)
-    version = _pick_version(versions, year, number)
+    version = _pick_version(session, versions, year, number)
     recomputed, lines = compute_report(session, now, year, compared_year, version)
     displayed = load_frozen_report(session, version) if version is not None and version.frozen_at else recomputed
     displayed_values, current_values = (
         {figure.key: (figure.value, figure.whole or 0) for figure in source.figures}
         for source in (displayed, recomputed)
     )
-    counted_keys = frozenset(list_indicators(load_enabled_features(session)))
+    counted_keys = frozenset(list_indicators(load_enabled_features(session), load_member_kind(session)))
     return ReportDetail(
         report=displayed,
         today=recomputed,
@@ -189,6 +198,8 @@ def find_reporting_year(session: Session, today: date) -> int:
     this_year = find_association_year(session, today)
     if (assembly := find_next_report_assembly(session, today)) is not None and assembly.year <= this_year:
         return assembly.year
+    if _find_first_offered_year(session, this_year) == this_year:
+        return this_year
     return this_year - (today < add_months(load_year_span(session, this_year).first_on, 6))
 
 
@@ -258,11 +269,17 @@ def _shift_years_back(span: AccountingPeriod, years: int) -> AccountingPeriod:
     return AccountingPeriod(add_months(span.first_on, -12 * years), last)
 
 
-def _pick_version(versions: list[ReportVersion], year: int, number: int | None) -> ReportVersion | None:
+def _pick_version(
+    session: Session, versions: list[ReportVersion], year: int, number: int | None
+) -> ReportVersion | None:
     if number is None or (number == 1 and not versions):
         return versions[-1] if versions else None
     if not 1 <= number <= len(versions):
-        raise NotFoundError(N_("The report of {year} has no version {number}."), year=year, number=number)
+        raise NotFoundError(
+            N_("The report of {year} has no version {number}."),
+            year=load_year_starting_in(session, year).label,
+            number=number,
+        )
     return versions[number - 1]
 
 
@@ -289,6 +306,7 @@ def _build_report(
         compared_label=format_report_year(span.first_on.replace(year=compared_year)),
         currency=association.currency,
         has_provinces=association.territory is Territory.CALEDONIE,
+        member_kind=association.member_kind,
         figures=figures,
         restated=_find_restated_figures(session, _shift_years_back(span, year - compared_year), figures),
         persons=frozenset(persons),
@@ -321,14 +339,29 @@ def _load_sentences(session: Session, version: ReportVersion) -> dict[ReportCard
     return {record.card: CardSentence(record.text, record.is_typed) for record in records}
 
 
+def _find_first_offered_year(session: Session, this_year: int) -> int:
+    """Return the earliest year with a report or an event, and six years at least.
+
+    An association of persons is offered only the years of which the file knows something.
+    """
+    years = [this_year, session.scalar(select(func.min(ReportVersion.year)))]
+    if (first_event := session.scalar(select(func.min(Event.starts_at)))) is not None:
+        years.append(find_association_year(session, to_association_date(session, first_event)))
+    if load_member_kind(session).has_organisations:
+        years.append(this_year - _YEARS_OFFERED + 1)
+    else:
+        year_end = datetime.combine(load_year_span(session, this_year).last_on, time(12), UTC)
+        days = (
+            load_member_coverage(session, year_end).entered_on,
+            session.scalar(select(func.min(Membership.left_on))),
+            session.scalar(select(func.min(Meeting.held_on))),
+        )
+        years += (find_association_year(session, day) for day in days if day)
+        years.append(session.scalar(select(func.min(Campaign.year))))
+    return min(filter(None, years))
+
+
 def _list_selectable_years(session: Session, shown_year: int, today: date) -> tuple[tuple[int, str], ...]:
     this_year = find_association_year(session, today)
-    earliest_years = [
-        this_year - _YEARS_OFFERED + 1,
-        shown_year - 1,
-        session.scalar(select(func.min(ReportVersion.year))),
-    ]
-    if (first_event := session.scalar(select(func.min(Event.starts_at)))) is not None:
-        earliest_years.append(find_association_year(session, to_association_date(session, first_event)))
-    years = range(this_year, min(filter(None, earliest_years)) - 1, -1)
-    return tuple((year, format_report_year(load_year_span(session, year).first_on)) for year in years)
+    first = min(_find_first_offered_year(session, this_year), shown_year - load_member_kind(session).has_organisations)
+    return tuple((year, load_year_starting_in(session, year).label) for year in range(this_year, first - 1, -1))

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import departement_name
 from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
-from secretariat.features.association.queries import load_association, load_enabled_features
+from secretariat.features.association.queries import load_association, load_enabled_features, load_member_kind
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rules import PartyKind, is_sole_trader
@@ -79,6 +79,7 @@ class ReportContext:
         self.session, self.now, self.counts_managers = session, now, counts_managers
         self.territory: Sequence[str] = load_association(session).departements
         self.features = load_enabled_features(session)
+        self.member_kind = load_member_kind(session)
         self.coverage = load_member_coverage(session, now)
 
     @cached_property

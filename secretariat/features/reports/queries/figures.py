@@ -21,6 +21,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.rules import EventKind
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
@@ -29,7 +30,12 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Category, CompetenceDomain, Headcount, Party, PartyDomain
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
-from secretariat.features.reports.indicators import get_all_indicators, get_indicator, get_indicator_key
+from secretariat.features.reports.indicators import (
+    get_all_indicators,
+    get_indicator,
+    get_indicator_key,
+    list_indicators,
+)
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     EventParticipation,
     HeldEvent,
@@ -71,6 +77,7 @@ from secretariat.features.tasks.queries import IS_PLANNED
 from secretariat.features.tasks.rules import NoteKind
 
 _TREND_YEARS = 6
+_SETTLED = (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
 
 
 def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -90,9 +97,11 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
         select(Due.id).where(is_due_active(span.last_on), Due.called_on <= span.last_on).limit(1)
     ):
         dues_statuses = load_dues_statuses(context.session, span.last_on)
-        yield build_count_figure(
-            "up_to_date", (line for id_, line in lines.items() if dues_statuses[id_].is_up_to_date)
-        )
+        if context.member_kind.has_organisations:
+            up_to_date = {id_ for id_ in lines if dues_statuses[id_].is_up_to_date}
+        else:  # in a club, « à jour » means paid, whatever the due date
+            up_to_date = {id_ for id_ in lines if dues_statuses[id_].standing in _SETTLED}
+        yield build_count_figure("up_to_date", (line for id_, line in lines.items() if id_ in up_to_date))
     if any(context.get_member_area(id_) != UNKNOWN for id_ in members):
         yield from _count_areas(context, lines, with_jobs)
     sizes = group_by_key(
@@ -207,6 +216,8 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     yield build_sum_figure("participations", sort_by_amount(lines.values()), aside=len(events))
     by_member = group_by_key(attendance, lambda entry: entry.member_id)
     members = {id_: context.build_member_line(id_, amount=len(by_member.get(id_, ()))) for id_ in context.members(span)}
+    if not attendance and not context.member_kind.has_organisations:
+        members = {}  # a club that ticks nobody does not know who never came
     if members:
         yield build_count_figure(
             "came", sort_by_amount(line for line in members.values() if line.amount), whole=len(members)
@@ -255,9 +266,8 @@ def _count_by_member(
         )
     for id_, line in firms.items():
         entries = attendance.get(id_, ())
-        yield build_sum_figure(
-            f"firm:{id_}", _build_lines_by_event(entries), name=line.label, aside=len({entry.who for entry in entries})
-        )
+        people = len({entry.who for entry in entries}) if context.member_kind.has_organisations else None
+        yield build_sum_figure(f"firm:{id_}", _build_lines_by_event(entries), name=line.label, aside=people)
     if not members:
         return
     parts = group_by_key(members.values(), lambda line: find_bracket_bound(line.amount or 0, ATTENDANCE_BRACKETS))
@@ -410,9 +420,14 @@ def compute_report_figures(
     figures: list[IndicatorFigure] = []
     lines: dict[str, tuple[FigureSourceLine, ...]] = {}
     contributed = (source for build in REPORT_FIGURES.enabled(context.features) for source in build().sources)
+    indicators = list_indicators(context.features, context.member_kind)
+
+    def count(source: FigureSource, period: AccountingPeriod) -> dict[str, CountedFigure]:
+        return {figure.key: figure for figure in source(context, period) if get_indicator_key(figure.key) in indicators}
+
     for source in (*SOURCES, *contributed, count_members_by_year):
-        current = {figure.key: figure for figure in source(context, span)}
-        before = {} if source is count_members_by_year else {figure.key: figure for figure in source(context, compared)}
+        current = count(source, span)
+        before = {} if source is count_members_by_year else count(source, compared)
         if not any(figure.lines for figure in before.values()):
             before = {}
             if not any(figure.lines for figure in current.values()):

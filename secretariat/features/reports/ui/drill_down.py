@@ -258,7 +258,7 @@ class DrillDownPanel(Panel):
     ) -> None:
         self._overline.setText(overline)
         self.title.setText(title)
-        definition = _(figure.indicator.definition) if figure else ""
+        definition = reports_text.format_figure_definition(report, figure) if figure else ""
         for text_label, text in ((self.subtitle, subtitle), (self.definition, definition), (self.today, today)):
             text_label.setText(text)
             text_label.setVisible(bool(text))

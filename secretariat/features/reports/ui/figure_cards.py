@@ -368,7 +368,8 @@ class ReportFigureCard(Panel):
         has_legend = card is ReportCard.KINDS and not link and any(figure.before is not None for figure in figures)
         self.legend.set_years(report.label, report.compared_label)
         self.legend.setVisible(has_legend)
-        aside = "" if has_legend or link else reports_text.format_secondary_title(card)
+        has_asides = any(line.aside for line in chart_lines)
+        aside = "" if has_legend or link or not has_asides else reports_text.format_secondary_title(card)
         self.hint.setText(aside and _("in grey: {what}", what=aside))
         self.hint.setVisible(bool(aside))
         self.sentence.show_sentence(report)
@@ -404,7 +405,8 @@ class ReportCardGrid(QWidget):
         self.tiles = {
             key: FigureTile(key) for key, indicator in get_all_indicators().items() if indicator.card is ReportCard.HEAD
         }
-        self._tile_keys: Collection[str] = list_indicators(context.features).keys()
+        self._tile_keys: Collection[str] = list_indicators(context.features, context.member_kind).keys()
+        self._initial_cards = _INITIAL_CARDS if context.member_kind.has_organisations else (ReportCard.KINDS,)
         self._top, self._grid = QGridLayout(), QGridLayout()
         self.setLayout(column(self._top, self._grid, None, spacing=12, margins=(24, 16, 16, 16)))
         for grid in (self._top, self._grid):
@@ -418,7 +420,7 @@ class ReportCardGrid(QWidget):
         self._empty_card.setParent(self)
         self._empty_card.hide()
         self.cards = {card: self._build_card(card) for card in ReportCard if card in CARDS_WITH_SENTENCE}
-        self._visible_cards: list[QWidget] = [self.cards[card] for card in _INITIAL_CARDS]
+        self._visible_cards: list[QWidget] = [self.cards[card] for card in self._initial_cards]
         self._lay_out()
 
     def _build_card(self, card: ReportCard) -> ReportFigureCard:
@@ -430,7 +432,7 @@ class ReportCardGrid(QWidget):
             if card is ReportCard.COMERS
             else lambda: self.opened.emit(f"{ALL_FIGURES_PREFIX}{card}")
         )
-        set_shown(widget, card in _INITIAL_CARDS)
+        set_shown(widget, card in self._initial_cards)
         return widget
 
     def show_detail(self, detail: ReportDetail) -> None:

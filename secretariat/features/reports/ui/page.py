@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import Route, YearReportRoute
 from secretariat.features.meetings.routes import MeetingRoute
@@ -112,7 +112,7 @@ class ReportHeaderBar(Panel):
         earlier = [(year, _("compared with {year}", year=name)) for year, name in detail.years if year < report.year]
         self.compared.set_options(earlier)
         self.compared.set_value(report.compared_year)
-        self.compared.setVisible(report.frozen_on is None)
+        self.compared.setVisible(report.frozen_on is None and bool(earlier))
         self.attach_button.setText(
             _("Join to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on))
             if assembly
@@ -331,15 +331,15 @@ class ReportPage(Page):
             )
         return menu
 
-    def show_member_pages(self, year: int) -> None:
+    def show_member_pages(self, report: AnnualReport) -> None:
         """Preview every member's « Votre année avec nous » page, in envelope order."""
         service, title = self.context.opened.member_years, _("Your year with us")
         preview_print(
             self.context,
             self,
-            lambda target, progress: service.print_pages(target, year, progress=progress),
+            lambda target, progress: service.print_pages(target, report.year, progress=progress),
             title=title,
-            file_name=f"{title} {year}.pdf",
+            file_name=f"{title} {report.label}.pdf",
             progress_title=_("One page for each member"),
         )
 
@@ -348,12 +348,13 @@ class ReportPage(Page):
         menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
         year, is_draft = report.year, report.frozen_on is None
         menu.addAction(_("One-page portrait, for your partners"), self.show_portrait)
-        menu.addAction(_("One page for each member"), lambda: self.show_member_pages(year))
+        menu.addAction(_("One page for each member"), lambda: self.show_member_pages(report))
         menu.addSeparator()
-        for name, text in (
+        options = (
             ("names_firms", _("Name in the PDF the firms that come most")),
             ("counts_managers", _("Count one job for a member without employees")),
-        ):
+        )
+        for name, text in options if report.member_kind.has_organisations else ():
             is_on: bool = getattr(report, name)
             change = partial(service.set_options, year, **{name: not is_on})
             _add_checkable_action(menu, text, is_on, partial(self._run, change)).setEnabled(is_draft)
@@ -440,7 +441,8 @@ class ReportPage(Page):
     def show_portrait(self) -> None:
         """Open the print preview of the one-page summary for the press and the region."""
         if self.detail is not None:
-            name = _("The network in {year}", year=self.detail.report.label) + ".pdf"
+            report = self.detail.report
+            name = reports_text.translate_for_report(report, N_("The network in {year}"), year=report.label) + ".pdf"
             self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_portrait, name))
 
     def write_workbook(self) -> None:

@@ -74,4 +74,4 @@ def format_step_firm(step: ParticipantImportStep) -> str:
     firm = step.participant.organisation_name if step.participant else step.line.organisation
     if step.is_late:
         return _("{name}, late with dues", name=firm) if firm else _("late with dues")
-    return firm or ("" if step.participant else _("firm not given"))
+    return firm

@@ -9,7 +9,14 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow
-from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
+from secretariat.features.events.rules import (
+    CLUB_KINDS,
+    EventGroup,
+    EventKind,
+    EventMode,
+    EventStatus,
+    RegistrationState,
+)
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 ASSEMBLY = "assembly"
@@ -32,12 +39,9 @@ GROUP_TONES: dict[str, str] = {
 
 
 def format_kind_label(row: EventRow) -> str:
-    """Return an event's pill text: its custom kind if short enough, otherwise its family."""
-    return (
-        row.kind_name
-        if row.kind_id is not None and len(row.kind_name) <= _MAX_PILL_LENGTH
-        else format_group_label(row.group)
-    )
+    """Return an event's pill text: a club's kind, a custom kind if short enough, otherwise its family."""
+    is_named = row.kind in CLUB_KINDS or (row.kind_id is not None and len(row.kind_name) <= _MAX_PILL_LENGTH)
+    return row.kind_name if is_named else format_group_label(row.group)
 
 
 def format_group_label(group: str) -> str:
@@ -204,7 +208,8 @@ def format_event_subtitle(row: EventRow) -> str:
         return ngettext("{count} place left", "{count} places left", free)
     if row.body and not matches_search_key(row.body, search_key(row.title)):
         return row.body
-    return "" if row.kind is EventKind.OTHER and row.kind_id is None else row.kind_name
+    is_plain = row.kind in CLUB_KINDS or (row.kind is EventKind.OTHER and row.kind_id is None)
+    return "" if is_plain else row.kind_name
 
 
 def format_registered_count(row: EventRow) -> str:

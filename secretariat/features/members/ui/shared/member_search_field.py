@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import islice
 from typing import Any
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSignalBlocker, QStringListModel, Qt, Signal
@@ -11,11 +12,11 @@ from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.core.text_normalization import name_key, parse_search_terms, search_key
+from secretariat.core.text_normalization import name_key, parse_search_terms, search_key, starts_name_words
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
-from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.autocomplete import MAX_RANKED_MATCHES, make_completer
 
 _MAX_SUGGESTIONS = 12
 
@@ -100,13 +101,10 @@ class PayerEdit(QLineEdit):
         had_choice = self._chosen is not None
         self._chosen, self._highlighted_row = None, -1
         words = self._search_terms = parse_search_terms(text)
-        self._matches = []
-        for payer in self._payers:
-            if all(word in payer.search_key for word in words):
-                self._matches.append(payer)
-                if len(self._matches) == _MAX_SUGGESTIONS:
-                    break
-        self._matches.sort(key=lambda payer: not matches_word_prefixes(words, payer.name))
+        matches = (payer for payer in self._payers if all(word in payer.search_key for word in words))
+        self._matches = sorted(
+            islice(matches, MAX_RANKED_MATCHES), key=lambda payer: not starts_name_words(text, payer.name)
+        )[:_MAX_SUGGESTIONS]
         if numbered := [payer for payer in self._payers if payer.number and payer.number == text.strip()]:
             self._matches = numbered  # the same digits may occur in other members' SIRET
         self._is_fuzzy = not self._matches
