@@ -80,7 +80,9 @@ function show() {
   const known = new Set(seen.map((person) => person.id));
   for (const [id, line] of lines) if (!known.has(id)) lines.delete(id), line.remove();
   let next = list.firstChild;
-  for (const person of seen) {
+  // « bert » lists Bertin before Robert.
+  const starts = (person) => sought.every((word) => person.name.split(/[\s'’-]+/).some((part) => bare(part).startsWith(word)));
+  for (const person of sought.length ? [...seen].sort((one, other) => starts(other) - starts(one)) : seen) {
     const line = lineOf(person);
     if (line.hidden === Boolean(isShown(person))) line.hidden = !line.hidden;
     if (line === next) next = next.nextSibling;

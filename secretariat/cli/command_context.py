@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import getpass
+import re
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -99,7 +100,9 @@ def add_command(
 
 
 def parse_year_argument(text: str) -> int:
-    """Parse a year from 1900 to 2999, or raise ``ArgumentTypeError``."""
+    """Parse a year from 1900 to 2999, or raise ``ArgumentTypeError``; « 2026-2027 » gives 2026."""
+    if (season := re.fullmatch(r"(\d{4})[-/](\d{4})", text)) and int(season[2]) == int(season[1]) + 1:
+        text = season[1]
     if not (text.isascii() and text.isdigit() and 1900 <= int(text) <= 2999):
         raise argparse.ArgumentTypeError(_("a year of four digits is expected"))
     return int(text)

@@ -112,6 +112,12 @@ def format_short_month(date: date) -> str:
     return _get_name(_SHORT_MONTHS, date.month - 1)
 
 
+def format_year_containing(day: date, start_month: int) -> str:
+    """Name the year that contains a day and begins in ``start_month``: « 2026 » or « 2026-2027 »."""
+    first = day.year - (day.month < start_month)
+    return str(first) if start_month == 1 else f"{first}-{first + 1}"
+
+
 def format_month_year(date: date) -> str:
     """Format a date's month and year, e.g. « juin 2027 »."""
     return f"{_get_name(_MONTHS, date.month - 1)} {date.year}"

@@ -14,8 +14,9 @@ from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
+from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
-from secretariat.features.events.ui.detail_panel import open_badges, open_half_days
+from secretariat.features.events.ui.detail_panel import open_attendance, open_badges, open_half_days
 from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
@@ -251,6 +252,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ErratumDialog: on_meeting(lambda page, detail: ErratumDialog(page.context, page, detail, print).open()),
     FactDialog: a_vote,
     BadgesDialog: on_event(lambda page, detail: open_badges(page, page.context, detail)),
+    EventAttendanceDialog: on_event(lambda page, detail: open_attendance(page, page.context, detail)),
     HalfDaysDialog: on_event(open_half_days),
     ParticipantImportDialog: registration_forms.open_pasted_list,
     WhichEventDialog: registration_forms.open_event_chooser,

@@ -32,7 +32,7 @@ from secretariat.features.accounting.models import BankAccount, BankLayout, Bank
 from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, REVERSAL_KINDS, MatchKind
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
 from secretariat.features.bank import queries
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.importing import StatementImporter, UnansweredImportQuestionError
@@ -316,8 +316,9 @@ class ReconciliationActions(BaseService):
 
     def matched_lines(self, year: int | None = None) -> tuple[ReconciliationLineRow, ...]:
         """Return the matched, categorised or ignored bank lines, optionally for one year."""
-        conditions = () if year is None else (BankLine.booked_on.between(date(year, 1, 1), date(year, 12, 31)),)
         with self._store.read() as unit:
+            period = None if year is None else load_year_starting_in(unit.session, year)
+            conditions = () if period is None else (BankLine.booked_on.between(period.starts_on, period.ends_on),)
             return reconciliation_lines.load_matched_lines(unit.session, *conditions)
 
     def match(self, commands: Sequence[MatchLine]) -> Decimal:

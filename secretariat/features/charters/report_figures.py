@@ -36,7 +36,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         "signatories": Indicator(
             ReportCard.NETWORK,
             N_("Signatories of the charters"),
-            N_("The organisations that had signed, on the last day, the version in force of one text at least."),
+            N_("Those who had signed, on the last day, the version in force of one text at least."),
         ),
     },
     sources=(count_signatories,),

@@ -69,7 +69,15 @@ def add_commands(commands: Any) -> None:
 def list_invoices(context: CommandContext, arguments: Any) -> None:
     """Print the invoices and credit notes, optionally of one year."""
     rows = _get_service(context.app).invoices().rows
-    _echo_invoices(context.app, [row.id for row in rows if arguments.year in (None, row.issued_on.year)], arguments)
+    _echo_invoices(
+        context.app,
+        [
+            row.id
+            for row in rows
+            if not arguments.year or context.app.association.period(row.issued_on).year == arguments.year
+        ],
+        arguments,
+    )
 
 
 def issue_invoices(context: CommandContext, arguments: Any) -> None:

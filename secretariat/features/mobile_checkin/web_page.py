@@ -103,7 +103,7 @@ def _build_html_labels() -> dict[str, str]:
         "people": _("People"),
         "add_guest": _("Add a guest"),
         "guest_name": _("First name and name"),
-        "guest_from": _("Organisation"),
+        "guest_from": _("Comes from (optional)"),
         "add": _("Add and check in"),
         "close": _("Close"),
         "about": _(

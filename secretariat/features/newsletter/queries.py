@@ -17,7 +17,7 @@ from secretariat.core.postal_addresses import get_address_country
 from secretariat.db.change_journal import journal_change, journal_entry, load_journal_history
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.queries import load_association_detail
+from secretariat.features.association.queries import load_association_detail, load_member_kind
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries import load_event_rows
@@ -287,6 +287,7 @@ def load_block_rows(
     With ``now``, also report who is editing each block on another workstation.
     """
     issue = find_latest_issue(session, week)
+    has_tenders = load_member_kind(session).has_organisations
     if issue is None:
         greeting = association_queries.load_template_body(session, NEWSLETTER.name)
         return tuple(
@@ -298,6 +299,7 @@ def load_block_rows(
                 is_last_weeks=True,
             )
             for kind in STANDARD_BLOCKS
+            if kind is not BlockKind.TENDERS or has_tenders
         )
     query = select(IssueBlock).where(IssueBlock.issue_id == issue.id).order_by(IssueBlock.position, IssueBlock.id)
     blocks = [block for block in session.scalars(query) if issue.week == week or block.kind in STANDARD_BLOCKS]
@@ -306,7 +308,7 @@ def load_block_rows(
         if now and issue.week == week
         else {}
     )
-    return tuple(
+    rows = tuple(
         copy_fields(
             BlockRow,
             block,
@@ -316,6 +318,11 @@ def load_block_rows(
         )
         for block in blocks
     )
+    if has_tenders and issue.week < week and all(row.kind is not BlockKind.TENDERS for row in rows):
+        # The association had only persons when the last issue was written.
+        tenders = BlockKind.TENDERS
+        rows += (BlockRow(id=standard_block_id(tenders), kind=tenders, is_on=True, text="", is_last_weeks=True),)
+    return rows
 
 
 def _find_active_editors(session: Session, ids: Collection[int], workstation: str, now: datetime) -> dict[int, str]:

@@ -19,6 +19,7 @@ from secretariat.features.reports.queries.attendance_and_membership_sql import l
 from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines
+from secretariat.features.reports.text import format_report_year
 
 _YEARS_BACK = 3  # an older report no longer describes the association
 
@@ -40,7 +41,7 @@ def load_press_release_figures(session: Session, now: datetime) -> tuple[PressFi
 
 
 def _build_figures(figures: Mapping[str, int], on: date, span: AccountingPeriod) -> PressFigures:
-    year = "–".join(map(str, sorted({span.first_on.year, span.last_on.year})))
+    year = format_report_year(span.first_on)
     return PressFigures(
         on=on, year=year, **{key: figures.get(key, 0) for key in ("members", "jobs", "areas", "events")}
     )

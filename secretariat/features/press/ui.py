@@ -14,7 +14,13 @@ from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import NOTHING, format_date, format_phone, format_short_date
+from secretariat.core.locale_formatting import (
+    NOTHING,
+    format_date,
+    format_phone,
+    format_short_date,
+    format_year_containing,
+)
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.press.letters import PressDocumentsService
@@ -351,8 +357,11 @@ class PressCoverageList(ListPage[CoverageRow]):
         return pgettext("decisions", "All")
 
     def list_filters(self) -> list[tuple[str, str, Callable[[CoverageRow], bool]]]:
-        year = self.context.today().year
-        return [("year", _("This year"), lambda row: row.published_on.year == year)]
+        def is_of_this_year(row: CoverageRow) -> bool:
+            month, today = self.context.year_start_month, self.context.today()
+            return format_year_containing(row.published_on, month) == format_year_containing(today, month)
+
+        return [("year", _("This year"), is_of_this_year)]
 
     def format_footer(self, rows: Sequence[CoverageRow]) -> str:
         return format_coverage_counts(rows)

@@ -51,7 +51,11 @@ def list_projects(context: CommandContext, arguments: Any) -> None:
     """Print the projects that apply for the label, optionally of one closing year."""
     from secretariat.features.projects import text as projects_text
 
-    rows = [row for row in _get_service(context).projects() if arguments.year in (None, row.closes_on.year)]
+    rows = [
+        row
+        for row in _get_service(context).projects()
+        if not arguments.year or context.app.association.period(row.closes_on).year == arguments.year
+    ]
     if arguments.json:
         echo_json([_serialize_project(row) for row in rows])
     elif not rows:

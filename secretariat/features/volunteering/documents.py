@@ -20,6 +20,7 @@ from secretariat.core.text_normalization import sort_name
 from secretariat.features.accounting.rows import VolunteerPeriodRow
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
 from secretariat.features.volunteering.rules import minutes_to_workdays, sum_volunteer_hours
 from secretariat.features.volunteering.text import format_hours_purpose, format_rate_warning
@@ -38,7 +39,9 @@ def group_entries_by_person(year: AnnualVolunteerHours) -> list[list[HoursRow]]:
     return sorted(groups.values(), key=lambda entries: sort_name(entries[0].person))
 
 
-def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> SectionedSummaryContent:
+def build_timesheet(
+    entries: Sequence[HoursRow], year: MembershipPeriod, stationery: Stationery
+) -> SectionedSummaryContent:
     """Build one person's timesheet, to be signed by the volunteer and the association (domain 10.2).
 
     Entries are grouped by month if they would not fit on one page.
@@ -66,7 +69,7 @@ def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Statione
     )
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
-        title=_("Sheet of hours given in {year}", year=str(year)),
+        title=_("Sheet of hours given in {year}", year=year.label),
         notes=(" · ".join((person, *firms)),),
         parts=(table,),
         closing=(declaration, _("Place and date:")),
@@ -78,7 +81,7 @@ def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Statione
 
 
 def build_volunteer_certificate(
-    entries: Sequence[HoursRow], year: int, stationery: Stationery
+    entries: Sequence[HoursRow], year: MembershipPeriod, stationery: Stationery
 ) -> SectionedSummaryContent:
     """Build the certificate of one person's volunteer hours for a year, without monetary value."""
     association, lines = stationery.association, defaultdict[str, int](int)
@@ -99,7 +102,7 @@ def build_volunteer_certificate(
     dated = _("{city}, {date}", city=association.city, date=format_date(stationery.on))
     return SectionedSummaryContent(
         letterhead=build_letterhead(association, stationery.logo),
-        title=_("Attestation of volunteering, {year}", year=str(year)),
+        title=_("Attestation of volunteering, {year}", year=year.label),
         notes=(entries[0].person,),
         parts=(table,),
         closing=(statement, dated if association.city else format_date(stationery.on)),
@@ -203,10 +206,10 @@ def _build_time_column() -> PdfColumn:
     return PdfColumn(title=pgettext("hours", "Time"), width=1.4, align=Align.RIGHT)
 
 
-def _format_period(entries: Sequence[HoursRow], year: int, today: date) -> dict[str, str]:
+def _format_period(entries: Sequence[HoursRow], year: MembershipPeriod, today: date) -> dict[str, str]:
     """Return the formatted ``first`` and ``last`` dates certified, leaving out the rest of a running year."""
-    last_on = max(min(date(year, 12, 31), today), entries[-1].given_on)
-    return {"first": format_date(date(year, 1, 1)), "last": format_date(last_on)}
+    last_on = max(min(year.ends_on, today), entries[-1].given_on)
+    return {"first": format_date(year.starts_on), "last": format_date(last_on)}
 
 
 def _get_default_signatory(stationery: Stationery, *, with_image: bool) -> DocumentSignatory:

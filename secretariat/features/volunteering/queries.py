@@ -17,8 +17,8 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.accounting.rows import VolunteerPeriodRow
-from secretariat.features.association.queries import load_time_zone
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.queries import load_time_zone, load_year_starting_in
+from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
 from secretariat.features.dues.queries.scales import load_currency
@@ -45,8 +45,9 @@ from secretariat.features.volunteering.rules import (
 
 
 def load_hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
-    """Load the volunteer hours entries of a calendar year, latest first."""
-    return load_hours_between(session, date(year, 1, 1), date(year, 12, 31))
+    """Load the volunteer hours entries of the association year that begins in ``year``, latest first."""
+    period = load_year_starting_in(session, year)
+    return load_hours_between(session, period.starts_on, period.ends_on)
 
 
 def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple[HoursRow, ...]:
@@ -95,7 +96,7 @@ def load_hours_by_member(session: Session, year: int) -> tuple[MemberVolunteerTo
 
 
 def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
-    """Load a calendar year's volunteer hours with the totals per member and the hourly rates."""
+    """Load an association year's volunteer hours with the totals per member and the hourly rates."""
     entries, sums = load_hours_rows(session, year), Counter[int]()
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
@@ -106,7 +107,7 @@ def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
     ]
     member_totals.sort(key=lambda member_total: (-member_total.minutes, member_total.sort_key))
     return AnnualVolunteerHours(
-        year=year,
+        period=load_year_starting_in(session, year),
         currency=load_currency(session).code,
         entries=entries,
         sums=tuple(member_totals),
@@ -150,7 +151,8 @@ def load_unrecorded_occasions(
     assemblies or guests. People who already have an entry are skipped, and so is an occasion already recorded from its
     attendance. ``durations`` gives the actual length by meeting id; the default is the planned length.
     """
-    query = select(VolunteerHours).where(VolunteerHours.given_on.between(date(year, 1, 1), date(year, 12, 31)))
+    period = load_year_starting_in(session, year)
+    query = select(VolunteerHours).where(VolunteerHours.given_on.between(period.starts_on, period.ends_on))
     lines = defaultdict(list)
     for line in session.scalars(query):
         lines[line.event_id or (line.body_id, line.given_on)].append(line)
@@ -159,8 +161,8 @@ def load_unrecorded_occasions(
         mandates[mandate.body_id, mandate.person_id].append(mandate)
     unrecorded = []
     for occasion in (
-        *_iter_meeting_occasions(session, year, mandates, durations),
-        *_iter_event_occasions(session, year, now, mandates),
+        *_iter_meeting_occasions(session, period, mandates, durations),
+        *_iter_event_occasions(session, period, now, mandates),
     ):
         noted = lines[occasion.event_id or (occasion.body_id, occasion.on)]
         people = tuple(person for person in occasion.people if all(line.person_id != person[0] for line in noted))
@@ -183,7 +185,10 @@ def _to_rounded_minutes(length: timedelta) -> int:
 
 
 def _iter_meeting_occasions(
-    session: Session, year: int, mandates: dict[tuple[int, int], list[Mandate]], durations: Mapping[int, timedelta]
+    session: Session,
+    period: MembershipPeriod,
+    mandates: dict[tuple[int, int], list[Mandate]],
+    durations: Mapping[int, timedelta],
 ) -> Iterator[VolunteerOccasion]:
     merged_into = {merge.absorbed_id: merge.kept_id for merge in session.scalars(select(PartyMerge))}
     attendees: dict[Meeting, list[int]] = defaultdict(list)
@@ -191,7 +196,7 @@ def _iter_meeting_occasions(
         select(Meeting, Attendance.party_id)
         .join(Attendance, Attendance.meeting_id == Meeting.id)
         .where(
-            Meeting.held_on.between(date(year, 1, 1), date(year, 12, 31)),
+            Meeting.held_on.between(period.starts_on, period.ends_on),
             Meeting.kind.not_in(ASSEMBLIES),
             Meeting.state == MeetingState.CLOSED,
             Attendance.party_id.is_not(None),
@@ -224,10 +229,10 @@ def _iter_meeting_occasions(
 
 
 def _iter_event_occasions(
-    session: Session, year: int, now: datetime, mandates: dict[tuple[int, int], list[Mandate]]
+    session: Session, period: MembershipPeriod, now: datetime, mandates: dict[tuple[int, int], list[Mandate]]
 ) -> Iterator[VolunteerOccasion]:
     zone = ZoneInfo(load_time_zone(session))
-    first, after = (datetime.combine(date(bound_year, 1, 1), time(), zone) for bound_year in (year, year + 1))
+    first, after = (datetime.combine(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))
     attendees: dict[Event, dict[int, int | None]] = defaultdict(dict)
     for event, kind, person_id, organisation_id in session.execute(
         select(Event, Committee.kind, Registration.person_id, Registration.organisation_id)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.volunteering.rules import VolunteerRate
 
 
@@ -46,9 +47,9 @@ class MemberVolunteerTotal:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnnualVolunteerHours:
-    """Hold a calendar year's volunteer entries (latest first), totals per member and all known rates."""
+    """Hold an association year's volunteer entries (latest first), totals per member and all known rates."""
 
-    year: int
+    period: MembershipPeriod
     currency: str
     entries: tuple[HoursRow, ...]
     sums: tuple[MemberVolunteerTotal, ...]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
-from datetime import date
 from pathlib import Path
 
 from secretariat.core.errors import UserError, ValidationError
@@ -14,8 +13,7 @@ from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_association, load_stationery
-from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
+from secretariat.features.association.queries import load_stationery, load_year_starting_in
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.meetings.live_meeting.queries import load_meeting_durations
 from secretariat.features.members.models import Party
@@ -29,8 +27,8 @@ from secretariat.pdf.sectioned_summary import write_summaries, write_summary
 class NoHoursError(UserError):
     """Raised when there are no volunteer hours to print."""
 
-    def __init__(self, year: int | str) -> None:
-        super().__init__(N_("No hours are noted for {year}: note some first."), year=str(year))
+    def __init__(self, year: str) -> None:
+        super().__init__(N_("No hours are noted for {year}: note some first."), year=year)
 
 
 class NoHoursToRecordError(UserError):
@@ -104,12 +102,12 @@ class VolunteeringService(BaseService):
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         build_document = documents.build_volunteer_certificate if is_attestation else documents.build_timesheet
         summaries = [
-            build_document(lines, year, letter_stationery)
+            build_document(lines, year_hours.period, letter_stationery)
             for lines in documents.group_entries_by_person(year_hours)
             if person_id in (None, lines[0].person_id)
         ]
         if not summaries:
-            raise NoHoursError(year)
+            raise NoHoursError(year_hours.period.label)
         return write_summaries(target, summaries, progress)
 
     def print_hours_annex(self, target: Path, year: int) -> int:
@@ -119,14 +117,12 @@ class VolunteeringService(BaseService):
         ``NoHoursError``.
         """
         with self._store.read() as unit:
-            association, last_on, today = load_association(unit.session), date(year, 12, 31), self._today(unit)
-            period = compute_membership_period(
-                association.year_kind, association.year_start_month, today if today.year == year else last_on
+            this_year = load_year_starting_in(unit.session, (today := self._today(unit)).year)
+            year_hours = queries.load_hours_year(
+                unit.session, min(year, this_year.year - (today < this_year.starts_on))
             )
+            period = year_hours.period
             days = period.starts_on, period.ends_on
-            year_hours = replace(
-                queries.load_hours_year(unit.session, year), entries=queries.load_hours_between(unit.session, *days)
-            )
             periods = queries.load_hours_by_rate(unit.session, *days)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         if not year_hours.entries:

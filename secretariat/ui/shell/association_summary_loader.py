@@ -21,6 +21,7 @@ class OpenedAssociation:
     app: Application
     name: str
     year: str
+    year_start_month: int
     zone: ZoneInfo
     features: frozenset[str]
     member_kind: MemberKind
@@ -36,6 +37,7 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         app=app,
         name=detail.short_name or detail.name,
         year=_("Year {year}", year=period.label),
+        year_start_month=period.starts_on.month,
         zone=ZoneInfo(detail.time_zone),
         features=app.enabled_features,
         member_kind=detail.member_kind,

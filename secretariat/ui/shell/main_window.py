@@ -195,7 +195,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def show_summary(self, opened: OpenedAssociation) -> None:
         """Follow the open association's name, year, time zone and features."""
-        self.context.zone = opened.zone
+        self.context.zone, self.context.year_start_month = opened.zone, opened.year_start_month
         self.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
         if (opened.features, opened.member_kind) != (self.context.features, self.context.member_kind):
             self.context.member_kind = opened.member_kind

@@ -503,7 +503,7 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
         "03 · Liste des personnes",
         "04 · Comptes",
         "05 · Rapport du commissaire",
-        "06 · Rapport d’activité 2026 : bilan à figer",
+        "06 · Rapport d’activité 2026 : rapport à figer",
         "07 · Budget",
         "Objectifs de l’action",
         "à signer",

@@ -468,7 +468,7 @@ def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: F
             None,
         )
     meeting = app.meetings.save_meeting(build_assembly())
-    with pytest.raises(UserError, match="Refaire le bilan"):
+    with pytest.raises(UserError, match="Créer une nouvelle version"):
         app.reports.attach_to_assembly(2026, meeting)
     adopt(app, clock, firms, meeting)
     part, whole = app.reports.report(2026, number=1), app.reports.report(2026)

@@ -17,7 +17,7 @@ def test_a_report_is_told_written_frozen_and_made_again(run: Run, demo: Path, tm
         sum(line["amount"] for line in json.loads(report("--lines", "jobs", "--json").out))
         == (output["figures"]["jobs"]["value"])
     )
-    assert "Refaire le bilan" in report("--freeze").err
+    assert "Créer une nouvelle version" in report("--freeze").err
     assert "--number" in report("--again", "--number", "1").err
     assert "Brouillon" in report("--again").out
     wrong = report("--lines", "rien")

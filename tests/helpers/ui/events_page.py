@@ -81,6 +81,7 @@ class Screen:
 
 def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1366, 719)) -> Screen:
     context = make_context(look, look, app)
+    context.member_kind = app.member_kind
     app.changes.subscribe(context.feed.post)
     page = EventsPage(context)
     qtbot.addWidget(page)

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_types import BankMovement
@@ -56,7 +56,8 @@ def load_bank_lines(
     if account_id is not None:
         query = query.where(BankLine.account_id == account_id)
     if year is not None:
-        query = query.where(BankLine.booked_on.between(date(year, 1, 1), date(year, 12, 31)))
+        period = load_year_starting_in(session, year)
+        query = query.where(BankLine.booked_on.between(period.starts_on, period.ends_on))
     rows = session.execute(query)
     return tuple(copy_fields(BankLineRow, line, account=name, currency=currency) for line, name, currency in rows)
 

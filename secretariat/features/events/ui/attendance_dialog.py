@@ -36,7 +36,7 @@ class EventAttendanceDialog(ModalDialog):
         super().__init__(parent, _("Who was present?"), subtitle, size=QSize(640, 700))
         self._context, self._event_id, self._people = context, detail.row.id, list(people)
         self._ticked = {person.id for person in people if person.is_present}
-        self.search = SearchField(_("Find a member, or type a guest’s name"), delay=0)
+        self.search = SearchField(_("Find a member, or type a guest’s name"))
         self.add_guest = button(_("Add as a guest"), icon="plus", on=self._add_guest)
         self.tick_all = button(_("Tick all"), on=lambda: self._tick(self.model.shown_rows(), True))
         self.untick_all = button(_("Untick all"), on=lambda: self._tick(self.model.shown_rows(), False))
@@ -64,7 +64,7 @@ class EventAttendanceDialog(ModalDialog):
         self.table.ticked.connect(self._tick)
         self.table.clicked.connect(self._on_cell_clicked)
         self.search.textChanged.connect(self._show_people)
-        self.search.returnPressed.connect(self._tick_best_match)
+        self.search.entered.connect(self._tick_best_match)
         self.search.list_focus_requested.connect(self.table.setFocus)
         self._show_people()
         self.search.setFocus()
@@ -104,6 +104,7 @@ class EventAttendanceDialog(ModalDialog):
             return
         if matches := self.model.shown_rows():
             self._tick(matches[:1], True)
+            self.search.setFocus()
             self.search.selectAll()  # the tick stays in sight until the next name is typed
         else:
             self.add_guest.setFocus()

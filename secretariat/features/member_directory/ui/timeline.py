@@ -41,10 +41,11 @@ def format_journal_time(line: MemberTimelineEntry, today: date) -> str:
     return locale_formatting.format_short_day_month(line.on, today)
 
 
-def _format_heading(day: date | None, today: date) -> str:
+def _format_heading(day: date | None, today: date, start_month: int) -> str:
     if day is None:
         return _("Without a date")
-    return _("Today") if day == today else _("This year") if day.year == today.year else str(day.year)
+    year, this_year = (locale_formatting.format_year_containing(on, start_month) for on in (day, today))
+    return _("Today") if day == today else _("This year") if year == this_year else year
 
 
 class MemberTimelineModel(QAbstractListModel):
@@ -53,7 +54,7 @@ class MemberTimelineModel(QAbstractListModel):
     def __init__(self, parent: QListView) -> None:
         super().__init__(parent)
         self.items: list[MemberTimelineEntry | str] = []
-        self.today = date.min
+        self.today, self.year_start_month = date.min, 1
         self._count = 0
 
     def set_lines(self, lines: Sequence[MemberTimelineEntry], today: date, *, keeps_pages: bool) -> None:
@@ -61,7 +62,7 @@ class MemberTimelineModel(QAbstractListModel):
         self.beginResetModel()
         self.items, self.today, previous_heading = [], today, ""
         for line in lines:
-            heading = _format_heading(line.on, today)
+            heading = _format_heading(line.on, today, self.year_start_month)
             self.items += [line] if heading == previous_heading else [heading, line]
             previous_heading = heading
         self._count = min(len(self.items), max(PAGE_SIZE, self._count if keeps_pages else 0))

@@ -10,7 +10,7 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtGui import QHideEvent, QKeySequence, QResizeEvent, QShortcut
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QTextEdit, QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -556,9 +556,12 @@ class NewsletterBlockEditor(QObject):
 
     def start_tender_from_link(self, link: str) -> None:
         """Start a new call for tenders from its URL, and enable the tenders block if it is off."""
-        frame = next(candidate for candidate in self._frames.values() if candidate.body is self.tenders)
-        frame.box.setChecked(True)
-        self.tenders.start_new_tender(link)
+        frame = next((candidate for candidate in self._frames.values() if candidate.body is self.tenders), None)
+        if frame is not None:
+            frame.box.setChecked(True)
+            self.tenders.start_new_tender(link)
+        elif isinstance(editor := QApplication.focusWidget(), QTextEdit):  # a club has no calls for tenders
+            editor.insertPlainText(link)
 
     def _list_readers(self, tender: TenderRow) -> None:
         NewsletterReadersDialog(

@@ -185,7 +185,7 @@ class DrillDownPanel(Panel):
             _("Behind this figure"),
             _("{name}: {figures}", name=indicator_label, figures=value),
             " · ".join(filter(None, about)),
-            figure,
+            reports_text.format_figure_definition(report, figure),
             recount_notice if figure.key in detail.changed else "",
         )
         title, width = _AMOUNTS.get(unit) or _COUNTS.get(figure.key.partition(":")[0], (N_("How many"), 84))
@@ -203,7 +203,8 @@ class DrillDownPanel(Panel):
 
     def _show_all(self, report: AnnualReport, card: ReportCard) -> None:
         figures, title = report.get_card_figures(card), reports_text.format_card_title(report, card)
-        self._set_header(_("The whole list"), title, _("A click on the title of a column sorts by it."), figures[0])
+        definition = reports_text.format_figure_definition(report, figures[0])
+        self._set_header(_("The whole list"), title, _("A click on the title of a column sorts by it."), definition)
         is_compared = any(item.before is not None for item in figures)
         rows = [
             DrillDownRow(
@@ -253,12 +254,9 @@ class DrillDownPanel(Panel):
             rows,
         )
 
-    def _set_header(
-        self, overline: str, title: str, subtitle: str, figure: IndicatorFigure | None = None, today: str = ""
-    ) -> None:
+    def _set_header(self, overline: str, title: str, subtitle: str, definition: str = "", today: str = "") -> None:
         self._overline.setText(overline)
         self.title.setText(title)
-        definition = reports_text.format_figure_definition(report, figure) if figure else ""
         for text_label, text in ((self.subtitle, subtitle), (self.definition, definition), (self.today, today)):
             text_label.setText(text)
             text_label.setVisible(bool(text))

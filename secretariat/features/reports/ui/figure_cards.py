@@ -107,6 +107,7 @@ class ReportSentenceBox(QWidget):
     def __init__(self, context: UiContext, card: ReportCard) -> None:
         super().__init__()
         self._context, self._card = context, card
+        self._year_label = ""
         self._year, self._sentence, self.is_open, self.is_frozen = 0, CardSentence(""), False, False
         self._base_text = self._last_seen_text = ""  # stored text when editing began, and as of the last conflict
         self.text_label = label("", wrap=True)
@@ -142,6 +143,7 @@ class ReportSentenceBox(QWidget):
         """Show the report's sentence for this card, and resume editing if a draft exists."""
         if self.is_open and (report.year != self._year or report.frozen_on is not None):
             self._close()
+        self._year_label = report.label
         self._year, self.is_frozen = report.year, report.frozen_on is not None
         self._sentence = report.sentences.get(self._card, CardSentence(""))
         self.text_label.setText(self._sentence.text or ("" if self.is_frozen else _("No sentence.")))
@@ -161,7 +163,9 @@ class ReportSentenceBox(QWidget):
     def start_editing(self) -> None:
         """Open and focus the sentence's editor, or explain that the report is frozen."""
         if self.is_frozen:
-            message = _("The report of {year} is frozen. Choose “Make the report again” to change it.", year=self._year)
+            message = _(
+                "The report of {year} is frozen. Choose “Make the report again” to change it.", year=self._year_label
+            )
             self._context.notify(message, kind="refused")
             return
         if not self.is_open:

@@ -16,9 +16,10 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_duration, format_number, format_short_date
+from secretariat.core.locale_formatting import format_duration, format_number, format_short_date, format_year_containing
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.events.rows import EventRow
@@ -159,15 +160,17 @@ class RateEditor(RecordEditor):
         )
 
     def open_rates(self, year_hours: AnnualVolunteerHours) -> None:
-        """Open the form with the existing rates, proposing 1 January of the year as the start date."""
+        """Open the form with the existing rates, proposing the first day of the year as the start date."""
         self.amount.set_currency(get_currency(year_hours.currency))
         self.rates_label.setText(
             "\n".join(format_hourly_rate(rate, year_hours.currency) for rate in reversed(year_hours.rates))
         )
-        self.begin({"since": date(year_hours.year, 1, 1), "amount": None}, draft_name="hour rate")
+        self.begin({"since": year_hours.period.starts_on, "amount": None}, draft_name="hour rate")
 
 
-def build_hours_documents_menu(context: UiContext, owner: QWidget, year: int, entry: HoursRow | None) -> PlainMenu:
+def build_hours_documents_menu(
+    context: UiContext, owner: QWidget, period: MembershipPeriod, entry: HoursRow | None
+) -> PlainMenu:
     """Build the print menu for a year's volunteer documents, starting with those of the entry's person."""
     service, menu = context.opened.service(VolunteeringService), PlainMenu(owner)
     menu.aboutToHide.connect(menu.deleteLater)
@@ -176,14 +179,14 @@ def build_hours_documents_menu(context: UiContext, owner: QWidget, year: int, en
         menu.addAction(
             title,
             lambda: preview_print(
-                context, owner, write, title=title, progress_title=title, file_name=f"{title} {year}.pdf"
+                context, owner, write, title=title, progress_title=title, file_name=f"{title} {period.label}.pdf"
             ),
         )
 
     def write_hours(
         target: Path, progress: Progress, person_id: int | None = None, is_attestation: bool = False
     ) -> int:
-        return service.print_hours(target, year, progress, person_id=person_id, is_attestation=is_attestation)
+        return service.print_hours(target, period.year, progress, person_id=person_id, is_attestation=is_attestation)
 
     if entry is not None:
         add_entry(_("Sheet to sign: {name}", name=entry.person), partial(write_hours, person_id=entry.person_id))
@@ -194,7 +197,7 @@ def build_hours_documents_menu(context: UiContext, owner: QWidget, year: int, en
         menu.addSeparator()
     add_entry(_("Sheets to sign, one for each person"), write_hours)
     add_entry(_("Attestations of volunteering"), partial(write_hours, is_attestation=True))
-    add_entry(_("Annex of the accounts"), lambda target, _progress: service.print_hours_annex(target, year))
+    add_entry(_("Annex of the accounts"), lambda target, _progress: service.print_hours_annex(target, period.year))
     return menu
 
 
@@ -319,7 +322,7 @@ class HoursPage(QWidget):
 
     def _show_documents_menu(self, position: QPoint, entry: HoursRow | None) -> None:
         if self._year_hours is not None:
-            build_hours_documents_menu(self._context, self, self._year_hours.year, entry).popup(position)
+            build_hours_documents_menu(self._context, self, self._year_hours.period, entry).popup(position)
 
     def set_editor_open(self, is_open: bool) -> None:
         """Hide the totals while an editor is open beside the entries."""
@@ -334,20 +337,22 @@ class HoursPage(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Show the organisation column only when the page is wide enough."""
         super().resizeEvent(event)
-        self.table.column_layout.set_shown("organisation", self.width() >= _MEMBER_COLUMN_MIN_WIDTH)
+        is_useful = self._context.member_kind.has_organisations
+        self.table.column_layout.set_shown("organisation", is_useful and self.width() >= _MEMBER_COLUMN_MIN_WIDTH)
 
     def show_hours(
         self, year_hours: AnnualVolunteerHours, this_year: int, occasions: Sequence[VolunteerOccasion]
     ) -> None:
         """Show a year's hours, and the hours suggested from attendance."""
-        self.year.set_options([(year, str(year)) for year in range(this_year, this_year - _YEARS, -1)])
-        self.year.set_value(year_hours.year)
+        month, years = year_hours.period.starts_on.month, range(this_year, this_year - _YEARS, -1)
+        self.year.set_options([(year, format_year_containing(date(year, month, 1), month)) for year in years])
+        self.year.set_value(year_hours.period.year)
         self._year_hours, entries = year_hours, year_hours.entries
         self.model.replace(list(entries))
         self.sums.replace(
             [_MemberTotalRow(id=member_total.party_id, row=member_total) for member_total in year_hours.sums]
         )
-        self.proposal.show_occasions(year_hours.year, occasions)
+        self.proposal.show_occasions(year_hours.period.year, occasions)
         summary = " ".join(
             filter(
                 None,

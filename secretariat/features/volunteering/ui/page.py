@@ -37,18 +37,21 @@ class _HoursData:
     committees: tuple[CommitteeRow, ...]
     events: tuple[EventRow, ...]
     today: date
+    this_year: int
 
 
 def _load_hours(app: Application, year: int | None = None) -> _HoursData:
     service, today = app.service(VolunteeringService), app.today
-    year = year or today.year
-    events = app.events.rows(date(year - 1, 1, 1), date(year, 12, 31))
+    this_year = app.association.period().year
+    year = year or this_year
+    events = list(dict.fromkeys((*app.events.year_rows(year - 1), *app.events.year_rows(year))))
     return _HoursData(
         hours=service.hours_year(year),
         occasions=service.occasions(year),
         committees=app.committees.committees(today),
         events=tuple(event for event in reversed(events) if event.state is not EventState.CANCELLED),
         today=today,
+        this_year=this_year,
     )
 
 
@@ -108,7 +111,7 @@ class VolunteeringPage(MandatesPage):
 
     def _show_hours(self, loaded: _HoursData) -> None:
         self._hours_data = loaded
-        self.hours.show_hours(loaded.hours, loaded.today.year, loaded.occasions)
+        self.hours.show_hours(loaded.hours, loaded.this_year, loaded.occasions)
         self._show_header()
 
     def _show_header(self) -> None:

@@ -1,4 +1,4 @@
-"""« Le bilan » in the window, by the keyboard."""
+"""The activity report in the window, by the keyboard."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(opened: MainWindow, 
     opened.go_to(MeetingRoute(held.id))
     settle(opened)
     item = next(row for row in app.meetings.detail(held.id).agenda if row.subject is AgendaSubject.ACTIVITY)
-    choose(opened.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le bilan")  # type: ignore[attr-defined]
+    choose(opened.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le rapport d’activité")  # type: ignore[attr-defined]
     head = shown(opened).head
     assert (head.title.text(), head.pill.text.split()[0]) == (f"Rapport d’activité {held.held_on.year - 1}", "Approuvé")
 
@@ -126,7 +126,7 @@ def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
     walk(opened)
     hands.click(page.cards.tiles["events"])
     assert f"{int(events) - 1}." in page.panel.today.text()
-    choose(page.build_more_menu(page.detail), "Refaire le bilan")
+    choose(page.build_more_menu(page.detail), "Créer une nouvelle version")
     hands.wait()
     assert (head.pill.text, page.cards.tiles["events"].figure.whole_text()) == ("Brouillon", str(int(events) - 1))
     walk(opened)

@@ -76,16 +76,18 @@ class ParticipantColumnsPane(ScrollColumn):
 
     changed = Signal()
 
-    def __init__(self, file: ParticipantFile) -> None:
+    def __init__(self, file: ParticipantFile, *, has_organisations: bool) -> None:
         pane = Panel("surface", margins=(26, 12, 26, 12), spacing=6)
         super().__init__(pane)
         self._hidden_roles = file.held[_MAX_COLUMNS:]
         self.combos: list[EnumField] = []
         pane.add(label(_("What does each column hold?"), "sub"))
-        rows = list(islice(file.table.rows, _ROWS_SAMPLED))
+        rows, roles = list(islice(file.table.rows, _ROWS_SAMPLED)), get_choice_labels(ParticipantColumn)
+        if not has_organisations:
+            roles[ParticipantColumn.ORGANISATION] = N_("Club or association")
         for position, header in enumerate(file.table.headers[:_MAX_COLUMNS]):
             combo = with_accessible_name(
-                EnumField(ParticipantColumn, get_choice_labels(ParticipantColumn)),
+                EnumField(ParticipantColumn, roles),
                 _("Column: {name}", name=header),
                 width=270,
             )
@@ -529,7 +531,9 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def show_columns(self) -> None:
         """Show the page on which the user assigns a role to each column of the file."""
         if self.column_mapping is None and self._command.file is not None:
-            self.column_mapping = ParticipantColumnsPane(self._command.file)
+            self.column_mapping = ParticipantColumnsPane(
+                self._command.file, has_organisations=self._context.member_kind.has_organisations
+            )
             self.column_mapping.changed.connect(lambda: self.show_problem(""))
             add_page(self.pages, self.column_mapping)
         if self.column_mapping is not None:

@@ -1,0 +1,163 @@
+"""A club ticks who came on its list of members, and its events and report follow its season."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QLineEdit
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.rules import CLUB_KINDS, EventKind, RegistrationState
+from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
+from secretariat.features.reports import text as reports_text
+from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.autocomplete import make_completer
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.ui.events_page import Screen, clock, event, show
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+__all__ = ["clock"]  # fixture
+
+
+@pytest.fixture
+def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    application = Application(Store.create(tmp_path / "club.secretariat", clock=clock, actor="Catherine"))
+    create_club(application)
+    for name in ("Françoise Allain", "Camille Robert", "Catherine Bertin", "Yves Briand"):
+        add_person(application, name)
+    yield application
+    application.close()
+
+
+def add_concert(app: Application, on: date = date(2027, 5, 20), **changes: object) -> int:
+    return app.events.add_events_in_bulk([event(on, "Concert", EventKind.PERFORMANCE, **changes)])[0]
+
+
+def tick_everybody(app: Application, event_id: int, **options: bool) -> None:
+    people = [replace(person, is_present=True) for person in app.events.attendance_list(event_id)]
+    app.events.save_attendance(event_id, people, **options)
+
+
+def list_present(app: Application, event_id: int) -> list[str]:
+    return [person.name for person in app.events.attendance_list(event_id) if person.is_present]
+
+
+def show_event(qtbot: QtBot, app_theme: Theme, app: Application, event_id: int) -> Screen:
+    screen = show(qtbot, app_theme, app)
+    screen.page.show_record(event_id)
+    screen.settle()
+    return screen
+
+
+@pytest.mark.smoke
+def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
+    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+) -> None:
+    concert = add_concert(app)
+    screen = show_event(qtbot, app_theme, app, concert)
+    hands.click(screen.page.panel.tick)
+    screen.settle()
+    dialog = screen.page.findChild(EventAttendanceDialog)
+    hands.click(dialog.tick_all)
+    hands.click(dialog.table.viewport(), QPoint(150, 10))
+    assert dialog.count.text() == "3 présents sur 4"
+    hands.type("bert", into=dialog.search)
+    assert [person.name for person in dialog.model.shown_rows()] == ["Catherine Bertin", "Camille Robert"]
+    dialog.search.setText("paul visiteur")
+    hands.click(dialog.add_guest)
+    hands.click(dialog.save)
+    screen.settle()
+    assert list_present(app, concert) == ["Catherine Bertin", "Yves Briand", "Camille Robert", "Paul Visiteur"]
+    app.undo()
+    assert app.events.registrations(concert) == ()
+
+
+def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
+    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+) -> None:
+    concert = add_concert(app)
+    bertin, robert = app.events.search_people("bert")
+    assert (bertin.name, robert.name) == ("Catherine Bertin", "Camille Robert")
+    app.events.register(RegisterParticipant(event_id=concert, person_id=robert.person_id))
+    screen = show_event(qtbot, app_theme, app, concert)
+    check_in = screen.page.panel.check_in
+    hands.type("bert", into=check_in.field)
+    screen.settle()
+    assert [link.text() for link in check_in.typing_suggestions.links if link.isVisible()] == ["Catherine Bertin"]
+    hands.press("Return")
+    screen.settle()
+    hands.press("Return")
+    screen.settle()
+    assert list_present(app, concert) == ["Catherine Bertin"]
+
+
+def test_a_completer_lists_the_start_of_a_name_first(qtbot: QtBot, app_theme: Theme) -> None:
+    field = QLineEdit()
+    qtbot.addWidget(field)
+    field.setCompleter(make_completer(["Camille Robert", "Catherine Bertin", "Yves Briand"], field))
+    qtbot.keyClicks(field, "bert")
+    model = field.completer().completionModel()
+    assert [model.index(line, 0).data() for line in range(model.rowCount())] == ["Catherine Bertin", "Camille Robert"]
+
+
+@pytest.mark.parametrize(("charges_price", "owed"), [(False, 15), (True, 60)])
+def test_ticking_charges_unregistered_members_only_on_request(app: Application, charges_price: bool, owed: int) -> None:
+    concert = add_concert(app, member_price=Decimal(15))
+    app.events.register(RegisterParticipant(event_id=concert, person_id=app.events.search_people("yves")[0].person_id))
+    tick_everybody(app, concert, charges_price=charges_price)
+    registrations = app.events.registrations(concert)
+    assert (len(registrations), sum(row.left for row in registrations)) == (4, owed)
+
+
+def test_unticking_keeps_a_registration_and_ticking_again_adds_no_line(app: Application) -> None:
+    concert = add_concert(app)
+    app.events.register(RegisterParticipant(event_id=concert, person_id=app.events.search_people("yves")[0].person_id))
+    tick_everybody(app, concert)
+    app.events.save_attendance(concert, [replace(row, is_present=False) for row in app.events.attendance_list(concert)])
+    kept = [row for row in app.events.registrations(concert) if row.state is not RegistrationState.CANCELLED]
+    assert [(row.name, row.state) for row in kept] == [("Yves Briand", RegistrationState.REGISTERED)]
+    tick_everybody(app, concert)
+    assert [row.state for row in app.events.registrations(concert)] == [RegistrationState.PRESENT] * 4
+
+
+def test_attendance_at_a_coming_event_is_refused(app: Application) -> None:
+    with pytest.raises(UserError, match="jour de l’événement"):
+        tick_everybody(app, add_concert(app, date(2027, 6, 2)))
+
+
+def test_a_club_has_its_own_kinds_and_counts_events_by_season(app: Application) -> None:
+    for on in (date(2026, 8, 31), date(2026, 9, 1), date(2027, 8, 31), date(2027, 9, 1)):
+        add_concert(app, on)
+    counts = app.events.counts(2026)
+    assert (counts.label, counts.held, counts.total, len(app.events.year_rows(2026))) == ("2026-2027", 1, 2, 2)
+    assert {kind.kind for kind in app.events.kinds()} - {EventKind.COMMISSION} == {*CLUB_KINDS, EventKind.OTHER}
+
+
+def test_a_clubs_report_has_only_known_years_and_no_company_word(app: Application) -> None:
+    tick_everybody(app, add_concert(app))
+    detail = app.reports.detail()
+    report = detail.report
+    assert (detail.years, report.value("participations"), report.value("up_to_date")) == (((2026, "2026-2027"),), 4, 0)
+    texts = [sentence.text for sentence in report.sentences.values()]
+    for figure in report.figures:
+        texts += (
+            reports_text.format_card_title(report, figure.indicator.card),
+            reports_text.format_figure_label(report, figure),
+            reports_text.format_figure_definition(report, figure),
+        )
+    assert not re.findall(
+        "organisation|entreprise|emploi|effectif|réseau|territoire|catégorie", " ".join(texts).lower()
+    )
