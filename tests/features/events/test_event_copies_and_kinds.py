@@ -165,10 +165,12 @@ def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -
     add_events(
         app, build_event(MAY, "A", kind_id=app.events.kinds()[0].kind_id), build_event(MAY, "B", EventKind.BREAKFAST)
     )
-    assert_undoable(app, lambda: app.events.save_kind(SaveEventKind(key=key, name="Stage", family=EventGroup.TRAINING)))
+    assert_undoable(
+        app, lambda: app.events.save_kind(SaveEventKind(key=key, name="Séminaire", family=EventGroup.TRAINING))
+    )
     app.events.save_kind(SaveEventKind(key="breakfast", name="Café", family=EventGroup.CLUB, is_offered=False))
     assert [(row.kind_name, row.kind, row.group) for row in app.events.rows(MAY, MAY)] == [
-        ("Stage", EventKind.TRAINING, EventGroup.TRAINING),
+        ("Séminaire", EventKind.TRAINING, EventGroup.TRAINING),
         ("Café", EventKind.BREAKFAST, EventGroup.GATHERING),
     ]
     assert [kind.name for kind in app.events.kinds() if not kind.is_offered] == ["Café"]

@@ -15,7 +15,14 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import name_key, normalize, parse_search_terms, search_key, starts_name_words
+from secretariat.core.text_normalization import (
+    group_key,
+    name_key,
+    normalize,
+    parse_search_terms,
+    search_key,
+    starts_name_words,
+)
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
@@ -386,11 +393,15 @@ def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
         (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
     )
     member_kind, has_commissions = load_member_kind(session), "volunteering" in load_enabled_features(session)
+    own_names = {group_key(record.name) for record in records}  # an older file may have its own « Stage »
     built_in = [
         kind
         for kind in EventKind
         if build_kind_key(kind, None) in counts
-        or (has_commissions if kind is EventKind.COMMISSION else is_kind_suited(kind, member_kind))
+        or (
+            (has_commissions if kind is EventKind.COMMISSION else is_kind_suited(kind, member_kind))
+            and (kind in renamed or group_key(_(kind.label)) not in own_names)
+        )
     ]
     entries: list[tuple[EventKind, int | None, CustomEventKind | None]] = [
         *((DEFAULT_KIND_BY_GROUP[record.family], record.id, record) for record in custom),

@@ -287,7 +287,7 @@ class MemberInspector(Inspector):
             section.show_party(detail.id)
         if self.is_large:
             self.tasks.set_tasks(record.tasks)
-            self.journal.view.lines.year_start_month = self.context.year_start_month
+            self.journal.view.lines.year_start_month = self._page.context.year_start_month
             self.journal.set_journal(
                 detail.id, add_delivery_status(record.journal, setting), today, is_open=self.composer.is_writable
             )
